@@ -145,6 +145,7 @@ Journal::Options SchedulingService::journal_options() {
   options.unlogged.push_back(std::move(gate));
   options.min_checkpoint_records = options_.min_checkpoint_records;
   options.sync_archive = [this] { return archive_.is_safe(); };
+  options.unsynced_entries = [this] { return archive_.unsynced_entries(); };
   options.log = [this](std::string_view text) { member_.log(text); };
   options.on_failure = [this](const Error& error) {
     member_.log(fmt::format("cannot read or write the log: {}", error.text));
@@ -168,6 +169,7 @@ task::Task<Result<void>> SchedulingService::start() {
   driver_.start();
   if (state_.is_open()) {
     stored_.reset();
+    archive_.enqueue(state_.take_archived());
     compare_plant_file();
   } else {
     member_.process().scheduler().spawn(assemble());

@@ -46,9 +46,11 @@ tools::LoggedGroup::Options Journal::group_options() {
   tools::Domain book;
   book.name = "plant book";
   book.encode = [this] {
-    // Commands can be applied between the decision to write a checkpoint and this call.
-    if (!COHORT_MUTANT("checkpoint_before_archive")) options_.sync_archive();
-    Bytes bytes = state_.encode();
+    // This state replaces the commands that could produce the archive's latest entries again: in
+    // this member's log, or in that of a joiner, which may be the one used after a power failure.
+    const bool omits_entries =
+        COHORT_MUTANT("checkpoint_before_archive") || COHORT_MUTANT("unsynced_entries_omitted");
+    Bytes bytes = omits_entries ? state_.encode() : state_.encode(options_.unsynced_entries());
     state_bytes_ = bytes.size();
     return bytes;
   };

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cmath>
 #include <iterator>
+#include <utility>
 
 #include "platform/base/limits.h"
 #include "platform/wire/byte_fields.h"
@@ -83,14 +84,14 @@ void SchedulingState::describe(auto& io, auto& x) {
 
 /// Only one member replays the log. The resulting archive entries stay in the state until the group
 /// opens, so that the other members and the first checkpoints have them too.
-void SchedulingState::describe_log(auto& io, auto& x) {
+void SchedulingState::describe_log(auto& io, auto& x, auto& archived) {
   constexpr std::size_t kMax = LogComparison::kLogBytes;
   const auto record = [](auto& each, auto& bytes) { each(wire::at_most(kMax, bytes)); };
-  const auto entry = [](auto& each, auto& archived) {
-    each(archived.number, archived.digest, wire::at_most(kMax, archived.content));
+  const auto entry = [](auto& each, auto& value) {
+    each(value.number, value.digest, wire::at_most(kMax, value.content));
   };
   io(x.log_tail_.may_be_incomplete, x.log_tail_.logged);
-  io(wire::elements(kMax, x.log_tail_.pending, record), wire::elements(kMax, x.archived_, entry));
+  io(wire::elements(kMax, x.log_tail_.pending, record), wire::elements(kMax, archived, entry));
 }
 
 Bytes SchedulingState::encode_snapshot() const {
@@ -120,12 +121,13 @@ Result<void> SchedulingState::decode_snapshot(ByteView bytes) {
   return {};
 }
 
-Bytes SchedulingState::encode() const {
+Bytes SchedulingState::encode(std::vector<dispatch::ArchiveEntry> unsynced) const {
+  unsynced.insert(unsynced.end(), archived_.begin(), archived_.end());
   wire::Encoder out;
   out.bytes(encode_snapshot());
   wire::ByteWriter io(out);
   describe(io, *this);
-  if (log_tail_.is_active) describe_log(io, *this);
+  if (log_tail_.is_active) describe_log(io, *this, std::as_const(unsynced));
   return out.take();
 }
 
@@ -136,7 +138,7 @@ Result<void> SchedulingState::decode(ByteView bytes) {
   wire::ByteReader io(in);
   describe(io, next);
   next.log_tail_.is_active = in.left() > 0;
-  if (next.log_tail_.is_active) describe_log(io, next);
+  if (next.log_tail_.is_active) describe_log(io, next, next.archived_);
   if (!(next.clock_factor_ > 0 && std::isfinite(next.clock_factor_)) || next.opened_at_ms_ < 0)
     in.fail("invalid plant clock");
   if (const Result<void> finished = in.finish(); !finished) return finished;

@@ -91,8 +91,9 @@ class SchedulingState {
   std::string key_of(std::uint64_t order) const;
 
   // ---- as bytes
-  /// Everything, for a joiner and for a checkpoint.
-  Bytes encode() const;
+  /// Encodes everything, for a joiner and for a checkpoint. `unsynced` are entries from earlier
+  /// calls of take_archived(), which take_archived() returns again after decode().
+  Bytes encode(std::vector<dispatch::ArchiveEntry> unsynced = {}) const;
   Result<void> decode(ByteView bytes);
   /// The book and its place in the log, for the disk and for an offer.
   Bytes encode_snapshot() const;
@@ -101,7 +102,7 @@ class SchedulingState {
  private:
   /// Its fields beside the snapshot as bytes, for both directions.
   static void describe(auto& io, auto& x);
-  static void describe_log(auto& io, auto& x);
+  static void describe_log(auto& io, auto& x, auto& archived);
   void set_key_prefix(std::uint64_t tag_or_life);
 
   dispatch::PlantBook book_;

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <utility>
 
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
@@ -148,6 +149,7 @@ void ArchiveReplicator::drop_known() {
     const Result<ArchivePosition> known = archive_->position_at(entry.number);
     const bool is_forgotten = known && known->number < entry.number;
     if (!known || (!is_forgotten && known->digest != entry.digest)) return;
+    unsynced_.push_back(std::move(waiting_.front()));
     waiting_.pop_front();
   }
 }
@@ -188,9 +190,31 @@ bool ArchiveReplicator::write_waiting() {
   if (done) done = archive_->add({waiting_.begin(), waiting_.end()});
   record_result(done);
   if (!done) return false;
-  waiting_.clear();
+  std::ranges::move(std::exchange(waiting_, {}), std::back_inserter(unsynced_));
   has_gap_ = false;
   return true;
+}
+
+bool ArchiveReplicator::sync() {
+  if (!archive_->is_durable()) return false;
+  unsynced_.clear();
+  return true;
+}
+
+std::vector<dispatch::ArchiveEntry> ArchiveReplicator::unsynced_entries() {
+  if (is_safe()) return {};
+  std::vector<dispatch::ArchiveEntry> entries = unsynced_;
+  entries.insert(entries.end(), waiting_.begin(), waiting_.end());
+  // Entries from this member's own journal may belong to a book that the group has not adopted.
+  const dispatch::ArchiveState& book = state_.book().book().archive;
+  if (entries.empty() || entries.back().digest != book.digest) return {};
+  auto first = entries.end() - 1;
+  while (first != entries.begin() &&
+         dispatch::next_digest((first - 1)->digest, first->content) == first->digest) {
+    --first;
+  }
+  entries.erase(entries.begin(), first);
+  return entries;
 }
 
 bool ArchiveReplicator::is_complete() {
@@ -368,8 +392,8 @@ task::Task<void> ArchiveReplicator::run() {
       if (!whole) co_await fetch();
       if (whole) co_await recover_oldest_entries();
       if (whole) co_await update_index();
-      // Calling is_durable() also limits the size of the WAL.
-      const bool is_durable = archive_->is_durable();
+      // Syncing also limits the size of the WAL.
+      const bool is_durable = sync();
       undurable_checks_ = is_damaged() && !is_durable ? undurable_checks_ + 1 : 0;
       if (undurable_checks_ > kMaxUndurableChecks) discard();
       update_alarm();

@@ -32,7 +32,10 @@ class ArchiveReplicator {
   /// Writes the queued entries. Returns true if none remain.
   bool write();
   /// Writes the queued entries. Returns true once they are durable, so the log can be truncated.
-  bool is_safe() { return write() && (archive_ == nullptr || archive_->is_durable()); }
+  bool is_safe() { return write() && (archive_ == nullptr || sync()); }
+  /// Writes the queued entries, and returns those of the book's latest entries that a power failure
+  /// could still erase from this member's archive, in order.
+  std::vector<dispatch::ArchiveEntry> unsynced_entries();
   /// Returns true if the last write failed. Failed writes are retried.
   bool has_failed() const { return has_failed_; }
   /// Returns true if the archive holds every entry that the book has produced. Blocks on disk I/O.
@@ -48,6 +51,8 @@ class ArchiveReplicator {
   struct Page;
   std::optional<client::Message> answer(const client::Delivery& question);
   bool write_waiting();
+  /// Returns true if the written entries are durable. Otherwise starts a background sync.
+  bool sync();
   bool is_damaged() const;
   void discard();
   void report_incident(std::string text);
@@ -68,6 +73,8 @@ class ArchiveReplicator {
   LotArchive* archive_;
   dispatch::ArchiveRules rules_;
   std::deque<dispatch::ArchiveEntry> waiting_;
+  /// Entries that have left `waiting_` since the archive was last found to be durable.
+  std::vector<dispatch::ArchiveEntry> unsynced_;
   bool has_failed_ = false;  ///< True if the last write failed.
   bool has_index_failed_ = false;
   /// True if no member has the missing entries. In that case this archive is the most complete
