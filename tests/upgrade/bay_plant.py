@@ -125,8 +125,10 @@ class BayPlant(Plant):
         self.ask_at(site, "users", "add", "anna", "--roles", "admin", text=f"{PASSWORD}\n{PASSWORD}\n")
         self.ask_at(site, "login", "anna", text=f"{PASSWORD}\n")
         self.ask_at(site, "lots", "release", "A", "--count", str(lots))
-        subprocess.run([os.path.join(self.old, "cohort-secs"), "ask", "--port", str(self.port_of(FAILED_TOOL)),
-                        'S2F41 W <L <A "FAIL"> <L>>.'], capture_output=True, check=True)
+        # A station serves one connection at a time, and the plant may be using it.
+        fail = [os.path.join(self.old, "cohort-secs"), "ask", "--port", str(self.port_of(FAILED_TOOL)),
+                'S2F41 W <L <A "FAIL"> <L>>.']
+        self.until(f"{FAILED_TOOL} has failed", lambda: subprocess.run(fail, capture_output=True, check=False).returncode == 0)
         self.until(f"{FAILED_TOOL} has an alarm", lambda: self.alarms(site))
         self.ask_at(site, "alarms", "acknowledge", self.alarms(site)[0][0], "--by", "anna")
         start = int(time.time())
