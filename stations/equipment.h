@@ -350,8 +350,8 @@ class Equipment {
   /// True keeps a link that is not persistent open for a while after its last use. Changing to
   /// false closes an idle link at once.
   virtual void set_linger(bool /*lingers*/) {}
-  /// True closes a link of any kind at once, so that another member can connect, and opens none
-  /// until this is set to false. Calls and waits behave as after keep_link(false).
+  /// Suspends or resumes the link. Suspending closes it at once, so that another member can
+  /// connect. While it is suspended, calls and waits behave as after keep_link(false).
   virtual void set_suspended(bool /*is_suspended*/) {}
   virtual void listen(StationHandlers /*handlers*/) {}
   /// How it is talked to, until the next call. Null: the plant file does not say, and the station

@@ -39,7 +39,7 @@ class JobLedger {
   void link_up(const ToolProfile& profile, const ToolNotes& saved_notes);
   /// Records that events may have been lost.
   void on_gap();
-  /// Records a weak sign of lost events, such as an S1F1 that may also be a heartbeat.
+  /// Records a suspected loss of events, for example after an S1F1 that may be a heartbeat.
   void on_loss_sign();
 
   /// Records what `recover` concludes before the job starts. Such evidence belongs to earlier runs.

@@ -46,8 +46,8 @@ tools::LoggedGroup::Options Journal::group_options() {
   tools::Domain book;
   book.name = "plant book";
   book.encode = [this] {
-    // This state replaces the commands that could produce the archive's latest entries again: in
-    // this member's log, or in that of a joiner, which may be the one used after a power failure.
+    // Include the unsynced archive entries. Once this member or a joiner writes this state as a
+    // checkpoint, a log replay can no longer regenerate them after a power failure.
     const bool omits_entries =
         COHORT_MUTANT("checkpoint_before_archive") || COHORT_MUTANT("unsynced_entries_omitted");
     Bytes bytes = omits_entries ? state_.encode() : state_.encode(options_.unsynced_entries());

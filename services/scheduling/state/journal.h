@@ -33,7 +33,7 @@ class Journal {
     std::uint64_t min_checkpoint_records = 0;
     /// Syncs the lot archive. Returns false if the logged commands are still needed to complete it.
     std::function<bool()> sync_archive;
-    /// Returns the book's latest archive entries, as far as they are not yet durable.
+    /// Returns the archive entries that are not yet durable.
     std::function<std::vector<dispatch::ArchiveEntry>()> unsynced_entries;
     std::function<void(std::string_view)> log;
     /// Called if the log cannot be written or replayed. The member must stop.

@@ -33,8 +33,8 @@ class ArchiveReplicator {
   bool write();
   /// Writes the queued entries. Returns true once they are durable, so the log can be truncated.
   bool is_safe() { return write() && (archive_ == nullptr || sync()); }
-  /// Writes the queued entries, and returns those of the book's latest entries that a power failure
-  /// could still erase from this member's archive, in order.
+  /// Writes the queued entries, and returns the entries that are not yet durable in this member's
+  /// archive, oldest first.
   std::vector<dispatch::ArchiveEntry> unsynced_entries();
   /// Returns true if the last write failed. Failed writes are retried.
   bool has_failed() const { return has_failed_; }
@@ -73,7 +73,7 @@ class ArchiveReplicator {
   LotArchive* archive_;
   dispatch::ArchiveRules rules_;
   std::deque<dispatch::ArchiveEntry> waiting_;
-  /// Entries that have left `waiting_` since the archive was last found to be durable.
+  /// Entries that have been written to the archive but may not be durable yet.
   std::vector<dispatch::ArchiveEntry> unsynced_;
   bool has_failed_ = false;  ///< True if the last write failed.
   bool has_index_failed_ = false;
