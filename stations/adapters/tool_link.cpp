@@ -92,7 +92,10 @@ bool ToolLink::may_connect() const {
 }
 
 Error ToolLink::refusal() const {
-  if (is_suspended_) return {Errc::kClosed, "this site has no quorum", tool_cause::kLinkLost};
+  if (is_suspended_) {
+    return {Errc::kClosed, "this site has no quorum, or its daemon is not responding",
+            tool_cause::kLinkLost};
+  }
   return {Errc::kClosed, "another member of the service owns the station's link",
           tool_cause::kLinkInUse};
 }
