@@ -28,8 +28,8 @@ struct WaferBench : test::ToolBench {
     job.wafer_check = WaferCheck::kAll;
   }
 
-  /// Plays words such as "3" (slot 3 is done), "3!" (it failed), "3-" (it was skipped), "gap" and
-  /// "S1F1" (a heartbeat, or the end of an off-line period that the host did not notice).
+  /// Plays words such as "3" (slot 3 is done), "3!" (it failed), "3-" (it was skipped), "gap",
+  /// "#2" (trace sample 2) and "S1F1" (a heartbeat, or the end of an unnoticed off-line period).
   void play(const QString& script) {
     for (const QString& word : script.split(u' ', Qt::SkipEmptyParts)) {
       if (word == u"gap") {
@@ -38,6 +38,12 @@ struct WaferBench : test::ToolBench {
       }
       if (word == u"S1F1") {
         send({1, 1, true});
+        wait(1);
+        continue;
+      }
+      if (word.startsWith(u'#')) {
+        const std::string number = word.mid(1).toStdString();
+        send({6, 1, true, test::sml_item("<L <U4 1> <U4 " + number + "> <A ''> <L <F4 2>>>")});
         wait(1);
         continue;
       }
@@ -107,6 +113,11 @@ class TstWaferEvidence : public QObject {
         "in doubt: slots 2-3 (the tool's reports may have been lost)");
     row("off-line unnoticed, counted", kByCount, "", "1 S1F1 1",
         "in doubt: slots 1-4 (the tool's reports may have been lost)");
+    const char* const traced = "readings = [{ variable = 1, sensor = 'p' }]";
+    row("consecutive samples", kBySlot, traced, "#1 1 #2 4",
+        "processed: slots 1, 4; skipped: slots 2-3");
+    row("missing sample", kBySlot, traced, "#1 1 #3 4",
+        "processed: slots 1, 4; in doubt: slots 2-3 (the tool's reports may have been lost)");
     row("nothing", kByCount, "", "", "skipped: slots 1-4");
     row("counted", kByCount, "", "1 1 1 1", "processed: slots 1-4");
     row("counted, too few", kByCount, "", "1 1 1",
