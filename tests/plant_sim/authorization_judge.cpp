@@ -6,7 +6,7 @@ namespace cohort::plant_sim {
 
 namespace {
 
-/// Period within which a lot or tool cannot become unavailable and available again.
+/// A slower reply may come from a member whose state the judge has not observed.
 constexpr Duration kMaxPromptReply = millis(200);
 
 bool is_valid_track_in(const GeneratedCommand& generated, const dispatch::Book& book) {
@@ -48,11 +48,16 @@ bool is_plainly_valid(const dispatch::Book& book, const dispatch::BookStation& t
 
 void AuthorizationJudge::on_command(std::uint64_t id, const GeneratedCommand& generated,
                                     const dispatch::Book& book) {
-  if (is_valid_track_in(generated, book)) valid_since_[id] = context_.now();
+  if (is_valid_track_in(generated, book)) valid_[id] = {generated, context_.now()};
   const auto* const abort = std::get_if<dispatch::AbortStep>(&generated.command);
   if (abort == nullptr || !generated.mistake.empty()) return;
   confirmed_.erase({abort->lot, dispatch::TrackIn::kCommand,
                     std::to_string(abort->pass.value_or(0)), std::to_string(abort->step)});
+}
+
+void AuthorizationJudge::observe(const dispatch::Book& book) {
+  std::erase_if(
+      valid_, [&](const auto& entry) { return !is_valid_track_in(entry.second.generated, book); });
 }
 
 void AuthorizationJudge::confirm(const Key& key) {
@@ -66,10 +71,10 @@ void AuthorizationJudge::confirm(const Key& key) {
 void AuthorizationJudge::on_answer(std::uint64_t id, const GeneratedCommand& generated,
                                    const Result<wire::Message>& answer,
                                    const dispatch::Book& book) {
-  const auto valid = valid_since_.extract(id);
+  const auto valid = valid_.extract(id);
   if (!answer) {
     const auto* const track_in = std::get_if<dispatch::TrackIn>(&generated.command);
-    if (valid.empty() || context_.now() > valid.mapped() + kMaxPromptReply) return;
+    if (valid.empty() || context_.now() > valid.mapped().sent_at + kMaxPromptReply) return;
     if (!is_decision(answer.error()) || !is_valid_track_in(generated, book)) return;
     return context_.fail("authorization", "the valid track-in of lot {} is refused: {}",
                          track_in->lot, answer.error().text);

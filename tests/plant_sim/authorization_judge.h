@@ -24,18 +24,25 @@ class AuthorizationJudge {
   void on_command(std::uint64_t id, const GeneratedCommand& generated, const dispatch::Book& book);
   void on_answer(std::uint64_t id, const GeneratedCommand& generated,
                  const Result<wire::Message>& answer, const dispatch::Book& book);
+  /// Stops expecting success for each pending track-in that is not plainly valid in `book`.
+  void observe(const dispatch::Book& book);
   void on_data_loss() { confirmed_.clear(); }
 
  private:
   /// The lot, command name, pass and step.
   using Key = std::tuple<std::string, std::string, std::string, std::string>;
 
+  struct ValidTrackIn {
+    GeneratedCommand generated;
+    Duration sent_at;
+  };
+
   void confirm(const Key& key);
 
   Context& context_;
   std::set<Key> confirmed_;
-  /// Send times of the pending track-ins that were plainly valid, keyed by command ID.
-  std::map<std::uint64_t, Duration> valid_since_;
+  /// The pending track-ins that have been plainly valid since they were sent, keyed by command ID.
+  std::map<std::uint64_t, ValidTrackIn> valid_;
 };
 
 }  // namespace cohort::plant_sim

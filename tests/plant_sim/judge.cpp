@@ -152,6 +152,7 @@ void Judge::observe_change() {
   }
   wafers_.observe_holds(book);
   reroutes_.observe(book);
+  authorizations_.observe(book);
   orders_.observe(book);
   figures_.observe(book);
   tools_.observe_orders(book);
