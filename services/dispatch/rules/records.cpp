@@ -24,6 +24,22 @@ std::int64_t utc_ms(const Book& book, PlantTime at_ms) {
   return (clock.wall_start().ns / 1'000'000) + static_cast<std::int64_t>(elapsed_ms);
 }
 
+/// Returns what is known of a job when it is dispatched, except for its recipe version.
+StepDetails describe_job(const Book& book, const Lot& lot, const Order& order) {
+  StepDetails job = describe_step(book, lot);
+  job.started_utc_ms = utc_ms(book, order.created_ms);
+  job.completed_utc_ms = 0;
+  const Supplies& supplies = order.supplies;
+  if (!supplies.reticle.empty())
+    job.materials.push_back({MaterialKind::kReticle, supplies.reticle});
+  if (const std::string& mask = book.route_of(lot).spec_at(lot.step).mask;
+      !mask.empty() && mask != supplies.reticle) {
+    job.materials.push_back({MaterialKind::kReticle, mask});
+  }
+  if (!supplies.bottle.empty()) job.materials.push_back({MaterialKind::kBottle, supplies.bottle});
+  return job;
+}
+
 }  // namespace
 
 StepDetails describe_step(const Book& book, const Lot& lot) {
@@ -41,26 +57,27 @@ StepDetails describe_step(const Book& book, const Lot& lot) {
 void begin_job_record(const Book& book, Queues& queues, Lot& lot, const Order& order) {
   if (!keeps_records(book)) return;
   const stations::Route& route = book.route_of(lot);
-  lot.job = describe_step(book, lot);
-  lot.job.completed_utc_ms = 0;
+  lot.job = describe_job(book, lot, order);
   if (route.spec_at(lot.step).variant.empty()) {
     lot.job.recipe_version = queues.recipe_version(book, route.steps[lot.step - 1U]);
   }
-  const Supplies& supplies = order.supplies;
-  if (!supplies.reticle.empty())
-    lot.job.materials.push_back({MaterialKind::kReticle, supplies.reticle});
-  if (const std::string& mask = route.spec_at(lot.step).mask;
-      !mask.empty() && mask != supplies.reticle) {
-    lot.job.materials.push_back({MaterialKind::kReticle, mask});
+}
+
+void begin_records_of_open_jobs(Book& book) {
+  if (!keeps_records(book) || COHORT_MUTANT("open_jobs_unrecorded")) return;
+  for (const auto& [id, order] : book.orders) {
+    if (order.kind != OrderKind::kStep) continue;
+    for (const std::string& name : order.lots) {
+      Lot& lot = book.active.at(name);
+      lot.job = describe_job(book, lot, order);
+    }
   }
-  if (!supplies.bottle.empty())
-    lot.job.materials.push_back({MaterialKind::kBottle, supplies.bottle});
 }
 
 void complete_job_record(const Book& book, Lot& lot) {
   if (!keeps_records(book)) return;
   StepRecord& record = lot.history.back();
-  // A job from before an upgrade, or one that a restore has lost, was not recorded.
+  // A job that failed before an upgrade, or that a restore has lost, was not recorded.
   record.details = lot.job.recipe.empty() ? describe_step(book, lot) : std::exchange(lot.job, {});
   if (!book.origin.user.empty()) record.details.user = book.origin.user;
   record.details.started_utc_ms = utc_ms(book, record.started_ms);

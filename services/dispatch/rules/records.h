@@ -13,6 +13,9 @@ StepDetails describe_step(const Book& book, const Lot& lot);
 
 /// Stores in Lot::job what a newly dispatched order will do to the lot.
 void begin_job_record(const Book& book, Queues& queues, Lot& lot, const Order& order);
+/// Sets Lot::job for each job that is open when the plant starts to keep records. The recipe
+/// version is left empty, because the recipe may have changed since the job was dispatched.
+void begin_records_of_open_jobs(Book& book);
 /// Moves Lot::job to the lot's last history record, and adds the record's UTC times.
 /// Requires: that record is for the lot's current step.
 void complete_job_record(const Book& book, Lot& lot);

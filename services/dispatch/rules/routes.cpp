@@ -13,6 +13,7 @@
 #include "services/dispatch/book/book_time.h"
 #include "services/dispatch/rules/change.h"
 #include "services/dispatch/rules/lots.h"
+#include "services/dispatch/rules/records.h"
 #include "services/dispatch/types/limits.h"
 #include "stations/model/step_matching.h"
 
@@ -345,7 +346,9 @@ std::string difference_text(const Book& book, const Lot& lot, std::uint16_t next
 }
 
 Result<void> carry_out(Change& change, const UseLevel& use) {
+  const bool kept_records = change.book.rules().has(feature::kCompleteHistory);
   change.book.level = std::max(change.book.level, use.level);
+  if (!kept_records) begin_records_of_open_jobs(change.book);
   add_missing_pasts(change.book);
   return {};
 }

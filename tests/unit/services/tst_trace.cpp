@@ -377,6 +377,21 @@ class TstTrace : public QObject {
     }
   }
 
+  void jobThatSpansTheUpgrade_isFoundByItsMaterials() {
+    for (std::string Supplies::* const supply : {&Supplies::bottle, &Supplies::reticle}) {
+      RecallPlant plant(1, 4);
+      plant.start_lot();
+      plant.apply(ReleaseHold{"L1"});
+      const auto order = [&plant] { return plant.book().orders.begin()->second; };
+      while (!order().started || (order().supplies.*supply).empty()) plant.advance(order());
+      const TraceFilter filter{.material = order().supplies.*supply};
+      plant.apply(UseLevel{kNewestLevel});
+      QCOMPARE(plant.trace(filter).size(), 8U);
+      plant.finish_orders();
+      QCOMPARE(difference(plant.trace(filter), plant.expected(filter)), QString());
+    }
+  }
+
   void purge_isReported_unlessThePeriodIsLater() {
     RecallPlant plant;
     plant.ship(6);
