@@ -152,6 +152,18 @@ void JobStarter::undo(const std::function<void()>& then) {
   });
 }
 
+/// A preparation continues after an unanswered query. If the tool restarted in the meantime, it may
+/// be down, so the job must wait for the new session's synchronization.
+bool JobStarter::end_if_session_lost(const Handle& preparation) {
+  const bool is_same_session =
+      parts_.link.is_up() && preparation->session == parts_.listener.session();
+  if (is_same_session || COHORT_MUTANT("setup_outlives_session")) return false;
+  end_preparation(preparation, make_error(Errc::kClosed,
+                                          "the session with the tool ended during the job's setup",
+                                          tool_cause::kLinkLost));
+  return true;
+}
+
 /// The tool may have a job that the plant has lost in a restore, or that an operator has created.
 /// Check before accepting the carrier, because accepting it would start that job.
 void JobStarter::check_other_jobs(const Handle& preparation) {
@@ -173,6 +185,7 @@ void JobStarter::check_other_jobs(const Handle& preparation) {
 }
 
 void JobStarter::check_carriers(const Handle& preparation) {
+  if (end_if_session_lost(preparation)) return;
   parts_.on_preparing(preparation->job);
   parts_.carriers.check_verified(preparation->job,
                                  [this, preparation](const Result<void>& checked) {
@@ -182,6 +195,7 @@ void JobStarter::check_carriers(const Handle& preparation) {
 }
 
 void JobStarter::announce(const Handle& preparation, std::size_t index) {
+  if (end_if_session_lost(preparation)) return;
   const std::vector<LotCarrier> carriers = carriers_of(preparation->job);
   const bool is_needed = announces_carriers(*parts_.link.profile()) && preparation->job.to.empty();
   if (!is_needed || index == carriers.size()) return read_baseline(preparation);
@@ -232,6 +246,7 @@ ConversationRequest JobStarter::request_for(const Preparation& preparation, Step
 }
 
 void JobStarter::run_steps(const Handle& preparation) {
+  if (end_if_session_lost(preparation)) return;
   const ToolProfile& profile = *parts_.link.profile();
   preparation->taken.clear();
   const Steps steps(steps_for(profile, "start").begin(), marked_step(profile));

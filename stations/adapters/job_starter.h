@@ -69,6 +69,8 @@ class JobStarter {
   void on_synchronized(const Handle& preparation, const Result<void>& synchronized);
   /// Undoes the half-made job, if there is one. Calls `then` even if the link breaks.
   void undo(const std::function<void()>& then);
+  /// Ends the preparation and returns true if the session that it began in is over.
+  bool end_if_session_lost(const Handle& preparation);
   void check_other_jobs(const Handle& preparation);
   void check_carriers(const Handle& preparation);
   void announce(const Handle& preparation, std::size_t index);

@@ -142,6 +142,26 @@ class TstToolSync : public QObject {
     QVERIFY2(bench.reason.starts_with("the tool is down"), bench.reason.c_str());
   }
 
+  void restartDuringSetup_endsTheSetup() {
+    SyncBench bench(
+        "steps.recover = [{ read = 30 }, { when = '{lot}', outcome = 'running' }]\n"
+        "steps.start = [{ use = 'select-recipe' }, { use = 'start-command' }]");
+    bench.connect();
+    bench.replies["S1F3"] = {""};
+    std::optional<Result<void>> prepared;
+    bench.host->prepare(bench.job, false, [&](const Result<void>& result) { prepared = result; });
+    bench.io->run_for(millis(100));
+    bench.replies["S1F3"].clear();
+    bench.replies["S5F5"] = {kAlarmSet};
+    bench.send_sml("S1F13 W <L>.");
+    bench.wait(3);
+    QCOMPARE(bench.commands, "");
+    QVERIFY(prepared && !*prepared);
+    bench.send_sml("S5F1 W <L <B 2> <U4 7> <A 'vacuum'>>.");
+    bench.start();
+    QCOMPARE(bench.commands, "PP-SELECT START");
+  }
+
   void sessionChange_isAGapInTheEvidence_data() {
     QTest::addColumn<QString>("change");
     QTest::addColumn<QString>("state");
