@@ -107,13 +107,20 @@ bool People::inspect(dispatch::ResolveLot& resolve) {
     resolve.at = judge_.wafers().area_of(book, *lot);
     return true;
   }
+  const std::vector<std::string> wafers = wafer_names(book, *lot);
   for (const PhysicalJob& job : floor_.jobs()) {
     if (job.is_move() || job.run_key.empty()) continue;
     for (std::size_t i = 0; i < job.job.lots.size(); ++i) {
       // A restore can make a step run twice. The question is about the last run.
-      if (job.job.lots[i] == lot->id && job.job.step == lot->step &&
-          job.job.pass_of(i) == lot->pass)
-        resolve.done = job.state == stations::JobState::kCompleted;
+      if (job.job.lots[i] != lot->id || job.job.step != lot->step ||
+          job.job.pass_of(i) != lot->pass)
+        continue;
+      // After a restore, a new lot can have the name of a lost lot that had other wafers.
+      const auto was_in_job = [&](const std::string& wafer) {
+        return contains(job.carriers[i].wafers, wafer);
+      };
+      resolve.done =
+          job.state == stations::JobState::kCompleted && std::ranges::all_of(wafers, was_in_job);
     }
   }
   return true;
