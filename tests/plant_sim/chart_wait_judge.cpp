@@ -14,12 +14,15 @@ sensors::SensorInfo gauge_of(const std::string& station) {
   return {station + ".gauge", station, "gauge", "Pa"};
 }
 
+bool names_check_of(const std::string& waiver_text, const PhysicalJob& job) {
+  return waiver_text.ends_with(fmt::format("for job {}", job.run_id));
+}
+
 /// Returns true for the release of the run's hold, and for a waiver of its check.
 bool is_waiver_for(const dispatch::LotNote& note, const PhysicalJob& job) {
   return note.text.contains("run " + job.job.key + ",") ||
          note.text.contains("run " + job.job.key + " skipped") ||
-         (note.text.ends_with(fmt::format("for job {}", job.run_id)) &&
-          !note.reason.starts_with("the chart was removed"));
+         (names_check_of(note.text, job) && !note.reason.starts_with("the chart was removed"));
 }
 
 }  // namespace
@@ -70,6 +73,9 @@ void ChartWaitJudge::on_completed(const PhysicalJob& job) {
   for (const Carrier& carrier : job.carriers) {
     for (const std::string& wafer : carrier.wafers) owed_[wafer].push_back(run);
   }
+  // A user can waive the check before poll() notices the job's end, so read such waivers again.
+  std::erase_if(seen_waivers_,
+                [&job](const auto& seen) { return names_check_of(std::get<2>(seen), job); });
   if (random_.chance(0.1)) context_.after(seconds(1), [this] { waive_a_check(); });
 }
 
