@@ -238,7 +238,7 @@ void Site::replace_disk() {
 void Site::restore_disk() {
   crash(Death::kHost, Duration{0}, "old disk restored");
   COHORT_PROBE("disk.restored");
-  world_.durable_watch().on_disk_lost(disk_.logs());
+  world_.on_disk_rollback(id_, disk_.logs());
   disk_ = backup_;
   disk_.crash(0, true);  // no writes are in progress any more
   trace("event=sim.old-disk site=" + std::to_string(id_.value));

@@ -75,9 +75,21 @@ void World::on_durable(const wire::MessageId& id) {
     disks[site] = &there->group_logs();
     if (there->view_log().empty()) blank.insert(site);
   }
+  // The report may count an acknowledgement that a site sent before its disk was rolled back.
+  for (SiteLife member : lease_watch_.members()) {
+    const auto logs = logs_before_rollback_.find(member);
+    if (logs != logs_before_rollback_.end()) disks[member.site] = &logs->second;
+  }
   durable_watch_.on_durable(id, view, disks, blank);
   if (!FeatureSet(level_).has(feature::kCarriedMarkers))
     restart_watch_.on_durable_in_old_release(view);
+}
+
+void World::on_disk_rollback(SiteId site, const GroupLogs& logs) {
+  durable_watch_.on_disk_lost(logs);
+  for (SiteLife member : lease_watch_.members()) {
+    if (member.site == site) logs_before_rollback_.try_emplace(member, logs);
+  }
 }
 
 void World::on_site_started(SiteId site) {

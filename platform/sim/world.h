@@ -73,6 +73,8 @@ class World {
   void on_view_forced() { view_forced_ = true; }
   /// A site reports to its client that this update is durable.
   void on_durable(const wire::MessageId& id);
+  /// Called before the site's disk, which holds `logs`, is overwritten with an older copy.
+  void on_disk_rollback(SiteId site, const GroupLogs& logs);
   Site& site(SiteId id) { return *sites_.at(id); }
   const Site& site(SiteId id) const { return *sites_.at(id); }
   const std::map<SiteId, std::unique_ptr<Site>>& sites() const { return sites_; }
@@ -160,6 +162,7 @@ class World {
   HoldWatch hold_watch_;
   SimDevices devices_;
   DurableWatch durable_watch_;
+  std::map<SiteLife, GroupLogs> logs_before_rollback_;
   RestartWatch restart_watch_;
   PlaceWatch place_watch_;
   Network network_;

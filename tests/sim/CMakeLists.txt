@@ -12,6 +12,8 @@ cohort_add_sim_test(sim_seeds 1800 run --seeds 1..1000 --jobs ${jobs} --require 
 cohort_add_sim_test(sim_mutants 900 mutants --registry mutants.tsv --seeds 10000 --jobs ${jobs})
 # In this seed clients send without pause, which once led to 1.6 million events and to minutes in the checkers.
 cohort_add_sim_test(sim_busy_seed 300 run --seeds 83792..83792 --quiet)
+# In this seed a disk is rolled back between its acknowledgement of an update and the report to the sender.
+cohort_add_sim_test(sim_rollback_seed 300 run --seeds 413526..413526 --quiet)
 cohort_add_sim_test(sim_leases 300 run --profile leases --seeds 1..500 --jobs ${jobs} --quiet)
 cohort_add_sim_test(sim_flood 300 run --profile flood --seeds 1..30 --jobs ${jobs} --quiet)
 cohort_add_sim_test(sim_determinism 300 run --seeds 5001..5040 --jobs ${jobs} --twice 1)
