@@ -78,6 +78,10 @@ struct Answers {
                            moment.at().ns < at_ns && files.find(moment.number() + 1) == nullptr;
     if (at_ns != kEver) moment.let_time_pass(WallTime{at_ns});
     wire::Message state = moment.to_message();
+    if (state.encoded_size() > limits::kMaxSnapshotBytes) {
+      moment.omit_lots();
+      state = moment.to_message();
+    }
     if (is_in_gap) {
       state.set("services_unknown", true).set("lots_unknown", true).set("alarms_unknown", true);
     }

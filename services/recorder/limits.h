@@ -17,6 +17,9 @@ inline constexpr std::size_t kLegacyChapters = 100;
 inline constexpr std::size_t kMinChapters = 2;
 /// Maximum size of a packed file, and of each of its sections after decompression.
 inline constexpr std::size_t kMaxPackedBytes = 32 * 1024 * 1024;
+/// Maximum size of a snapshot in a file or a reply. It leaves room for a page of entries within the
+/// size limit of a message.
+inline constexpr std::size_t kMaxSnapshotBytes = 15 * 1024 * 1024;
 /// Maximum total size of the handover notes that outlive their chapters.
 inline constexpr std::size_t kMaxNoteBytes = 16 * 1024 * 1024;
 inline constexpr std::size_t kPastLots = 500;    ///< Maximum number of closed lots in a snapshot.

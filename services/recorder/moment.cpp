@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "platform/tools/news.h"
 #include "services/news/api.h"
 #include "services/recorder/api.h"
 #include "services/recorder/limits.h"
@@ -66,7 +67,7 @@ void Moment::apply(const Entry& entry) {
   if (entry.subject == kSiteView) take_sites(body);
   if (entry.subject == news::kServiceView) take_service(body);
   if (entry.subject == news::kProgramEnded) take_end(body);
-  if (entry.subject == kHole) unknown_ = Unknown();
+  if (entry.subject == kHole || entry.subject == tools::kNewsLost) unknown_ = Unknown();
   if (entry.subject == kShiftNote) last_note_ = body;
   if (entry.subject == kServicesSnapshot) {
     const wire::Message::List told = body.list("services");
@@ -159,6 +160,13 @@ void Moment::let_time_pass(WallTime until) {
     alarm.erase("shelved_by");
   }
   at_ = std::max(at_, until);
+}
+
+void Moment::omit_lots() {
+  lots_.clear();
+  past_.clear();
+  stations_.clear();
+  unknown_.lots = true;
 }
 
 wire::Message Moment::to_message() const {

@@ -49,6 +49,8 @@ class Moment {
   void go_back(WallTime at) { at_ = at; }
   /// There are no events until then; shelved alarms come back.
   void let_time_pass(WallTime until);
+  /// Removes all lots and stations, and marks them as unknown.
+  void omit_lots();
 
   std::uint64_t number() const { return number_; }  ///< of the last entry; 0: none
   WallTime at() const { return at_; }

@@ -100,6 +100,13 @@ void RecordFiles::begin(const Item& state) {
   const ChapterName name{state.number + 1, state.at};
   Result<RecordState> begins = RecordState::decode(state.bytes);
   COHORT_ASSERT(begins.has_value(), "a record file must begin with a snapshot");
+  if (state.bytes.size() > limits::kMaxSnapshotBytes) {
+    log_(fmt::format(
+        "the snapshot before entry {} omits the lots and stations, because its {} bytes exceed the "
+        "limit of {}; all events are still recorded",
+        name.first, state.bytes.size(), limits::kMaxSnapshotBytes));
+    begins->omit_lots();
+  }
   commit();
   if (store_) {
     store_.reset();  // Waits for the pending writes.
@@ -154,11 +161,12 @@ void RecordFiles::commit() {
 
 void RecordFiles::cut_after(std::uint64_t number) {
   while (store_ && chapters_.back().name.first > number + 1) {
-    discard_newest("the other members never received its entries");
+    discard_newest("its confirmed entries will be restored from the group's log");
   }
   if (!store_ || last_ <= number) return;
-  log_(fmt::format("dropped entries {} to {}: the other members never received them", number + 1,
-                   last_));
+  log_(fmt::format(
+      "dropped entries {} to {}; the confirmed ones will be restored from the group's log",
+      number + 1, last_));
   std::erase_if(newest_->entries,
                 [number](const Bytes& entry) { return number_of(entry) > number; });
   replace();

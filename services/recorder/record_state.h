@@ -61,6 +61,8 @@ class RecordState {
   /// Equal at all members that hold the same entries up to last().
   std::uint64_t digest() const { return digest_; }
   const Moment& moment() const { return moment_; }
+  /// Calls Moment::omit_lots(). Use it only on a copy, never on the replicated state.
+  void omit_lots() { moment_.omit_lots(); }
 
   /// The whole state as the first item of a chapter, and what joiners receive.
   Item to_item() const;

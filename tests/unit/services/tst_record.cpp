@@ -5,7 +5,9 @@
 
 #include "memory_shelf.h"
 #include "platform/base/dated.h"
+#include "platform/base/limits.h"
 #include "platform/base/rng.h"
+#include "platform/tools/news.h"
 #include "random_commands.h"
 #include "services/news/api.h"
 #include "services/recorder/api.h"
@@ -276,6 +278,49 @@ class TstRecord : public QObject {
     again.load();
     QCOMPARE(again.last(), recorder::limits::kChapterEntries);
     QVERIFY(record.said.back().find("000000010001-") != std::string::npos);
+  }
+
+  void oversizedSnapshot_omitsTheLots_andRecordingContinues() {
+    Record record;
+    record.add(news::kLotsSnapshot, Message().set("first", true), 1);
+    std::int64_t number = 1;
+    const auto post_lots = [&](int count, std::size_t reason_bytes) {
+      for (int lot = 0; lot < count; ++lot) {
+        Message row;
+        row.set("lot", "L" + std::to_string(lot)).set("state", "held");
+        row.set("hold_reason", std::string(reason_bytes, 'x'));
+        record.add(news::kLotChanged, Message().set("changed", Message::List{row}), ++number);
+      }
+    };
+    post_lots(400, 64 * 1024);
+    const std::int64_t oversized = number;
+    QVERIFY(record.state.encode().size() > store::kRecordBytes);
+    QVERIFY(!record.said.empty() && record.said.back().contains("omits the lots and stations"));
+    for (std::int64_t entry = 220; entry <= oversized; entry += 6) {
+      const Message state = ask(record.files, "at", "number", entry);
+      QCOMPARE(state.integer("number"), entry);
+      QVERIFY(state.encoded_size() <= cohort::limits::kPayloadBytes);
+      QVERIFY(state.flag("lots_unknown") || std::ssize(state.list_ref("lots")) == entry - 1);
+    }
+
+    // The next chapter is complete again once the rows are short.
+    post_lots(400, 10);
+    const std::size_t chapters = record.files.chapters().size();
+    while (record.files.chapters().size() == chapters) post_lots(400, 10);
+    const Message state = ask(record.files, "at", "number", number);
+    QVERIFY(!state.flag("lots_unknown"));
+    QCOMPARE(state.list_ref("lots").size(), std::size_t{400});
+  }
+
+  void lostPostings_makeTheStateUnknown_untilTheNextSnapshot() {
+    Record record;
+    const Message snapshot = Message().set("first", true);
+    record.add(news::kLotsSnapshot, snapshot, 1);
+    record.add(tools::kNewsLost, {}, 2);
+    record.add(news::kLotsSnapshot, snapshot, 3);
+    QVERIFY(!ask(record.files, "at", "number", 1).flag("lots_unknown"));
+    QVERIFY(ask(record.files, "at", "number", 2).flag("lots_unknown"));
+    QVERIFY(!ask(record.files, "at", "number", 3).flag("lots_unknown"));
   }
 
   void momentAndState_comeBackFromTheirBytes_andNonsenseIsRefused() {
