@@ -52,7 +52,8 @@ task::Task<Result<void>> Observer::watch_news() {
 
 void Observer::on_news(const tools::NewsItem& item) {
   ++record_.news;
-  if (last_news_ != 0 && item.number != last_news_ + 1) {
+  const std::uint64_t expected = last_news_ + 1 + (may_fall_behind ? item.missed : 0);
+  if (last_news_ != 0 && item.number != expected) {
     record_.problems.push_back(
         fmt::format("news out of sequence: item {} followed item {}", item.number, last_news_));
   }

@@ -41,6 +41,8 @@ class Observer {
   std::function<void(std::int64_t unix_pid, std::int64_t site)> on_drill;
   /// Called when a member has taken an order over from one that died.
   std::function<void()> on_takeover;
+  /// If set, a gap in the news is accepted if the news service reports its exact size.
+  bool may_fall_behind = false;
 
   /// Names of the services that have fewer members than the plant file gives them sites.
   task::Task<std::vector<std::string>> incomplete_services();

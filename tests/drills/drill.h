@@ -38,6 +38,8 @@ struct Drill {
   std::string_view notice_seconds = {};
   /// Between two acts only the hosts lose their power, for so long; the stations go on.
   Duration hosts_gone{0};
+  /// True if a burst of postings exceeds the news backlog, so that a subscriber can miss some.
+  bool overflows_news = false;
 };
 
 void add_service_drills(std::vector<Drill>& all);

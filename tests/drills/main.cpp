@@ -134,6 +134,7 @@ class Run {
                         },
                         deploy::interrupted};
     Bench bench(options_, std::move(tools), children);
+    bench.observer.may_fall_behind = drill_.overflows_news;
     const bool last = act + 1 == drill_.acts.size();
     const int code =
         (*host)->run(play(&bench, host->get(), drill_.acts[act], last, &record_.problems));

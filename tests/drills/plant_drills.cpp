@@ -200,7 +200,8 @@ void add_plant_drills(std::vector<Drill>& all) {
                  .clock_factor = 3'000,
                  .acts = {some_on_their_way, the_large_book_is_back, all_six},
                  .plant = "deploy/config/minifab.toml",
-                 .without_power = change_books});
+                 .without_power = change_books,
+                 .overflows_news = true});
   all.push_back({.name = "clock-ahead",
                  .about = "all hosts boot two hours ahead and their clocks are corrected while "
                           "lots run; then the power fails",
