@@ -22,6 +22,8 @@ constexpr Duration kMaxClockDrift = seconds(1);
 /// Restart alarms expire after this time, because they report a past event and have no clearing
 /// condition.
 constexpr Duration kRestartAlarmDuration = std::chrono::hours(1);
+/// A condition report that is further ahead of the book's time came from a wrong host clock.
+constexpr Duration kMaxReportLead = seconds(5);
 
 constexpr const char* kUnknownQueueTime =
     "queue time unknown: the host clocks do not show how long the plant was down";
@@ -35,6 +37,17 @@ constexpr const char* kLogAlarmText =
 
 dispatch::PlantTime to_plant_ms(Duration real, double factor) {
   return std::llround(static_cast<double>(real.count()) / 1e6 * factor);
+}
+
+/// Returns the latest plant time that the book records. The book's own time lags the clock by up to
+/// a tick, so a condition report can be later.
+dispatch::PlantTime latest_recorded_time(const dispatch::Book& book, double factor) {
+  const dispatch::PlantTime limit_ms = book.now_ms + to_plant_ms(kMaxReportLead, factor);
+  dispatch::PlantTime latest_ms = book.now_ms;
+  for (const dispatch::BookStation& station : book.stations) {
+    if (station.reported_ms <= limit_ms) latest_ms = std::max(latest_ms, station.reported_ms);
+  }
+  return latest_ms;
 }
 
 dispatch::PlantTime alarm_end(const RestartInfo& info) {
@@ -82,7 +95,11 @@ client::Message SchedulingService::make_resume(std::uint32_t level) const {
   const dispatch::PlantTime last_ms = state_.book().book().now_ms;
   const auto outage = info->outage(last_ms, WallTime{change.integer("wall_ns")});
   const double factor = std::min(options_.clock_factor, options_.max_outage_factor);
-  change.set("plant_time_ms", last_ms + to_plant_ms(outage.value_or(Duration{0}), factor));
+  const dispatch::PlantTime resumed_ms =
+      last_ms + to_plant_ms(outage.value_or(Duration{0}), factor);
+  // If the clock resumed before a station's last report, the next report would be dropped as older.
+  change.set("plant_time_ms",
+             std::max(resumed_ms, latest_recorded_time(state_.book().book(), info->clock_factor)));
   change.set("outage_unknown", !outage || is_clock_behind_);
   return change;
 }

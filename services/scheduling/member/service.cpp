@@ -206,11 +206,15 @@ task::Task<void> SchedulingService::watch_obstacles() {
 task::Task<bool> SchedulingService::take_condition(tools::NewsItem item) {
   if (!state_.is_open()) co_return false;
   const auto condition = dispatch::parse<dispatch::Condition>(item.body.text("condition"));
-  const dispatch::StationCondition report{item.body.text("station"),
-                                          condition.value_or(dispatch::Condition::kUp),
-                                          driver_.plant_at(item.posted)};
-  // A new oldest member replays all reports that it has received, and most are in the book already.
+  dispatch::StationCondition report{item.body.text("station"),
+                                    condition.value_or(dispatch::Condition::kUp),
+                                    driver_.plant_at(item.posted)};
   const dispatch::BookStation* const station = state_.book().book().station(report.station);
+  // A report dated in the future came from a wrong host clock, and must not hide later ones.
+  if (station != nullptr && station->reported_ms > plant_now()) {
+    report.at_ms = std::max(report.at_ms, station->reported_ms + 1);
+  }
+  // A new oldest member replays all reports that it has received, and most are in the book already.
   if (station != nullptr &&
       (report.at_ms < station->reported_ms ||
        (report.at_ms == station->reported_ms && report.condition == station->condition))) {

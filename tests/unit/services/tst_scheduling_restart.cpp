@@ -5,8 +5,10 @@
 #include <QtTest>
 
 #include "scheduling_hosts.h"
+#include "sensors/api.h"
 #include "services/commands/plant_origin.h"
 #include "services/gate/service_call.h"
+#include "services/news/service/service.h"
 
 using namespace cohort;
 using namespace std::chrono_literals;
@@ -31,6 +33,24 @@ bool start_queue_timers(SchedulingHosts& hosts) {
       hosts.start_lot("no-timer");
   hosts.options.clock_factor = 1;
   return hosts.restart() && has_timer;
+}
+
+/// Starts the news service at site 1. Returns its program, or null if it does not start.
+test::App* start_news(SchedulingHosts& hosts) {
+  using services::news::NewsService;
+  const auto member = std::make_shared<test::Member<NewsService>>();
+  test::App* const app = member->app = &hosts.plant.open(1, "news");
+  member->service = app->keep(std::make_shared<NewsService>(
+      app->process(), test::options_of(member, hosts.plant, "news", 1)));
+  app->spawn(test::start_member(member));
+  return hosts.plant.run_until([&] { return member->up(); }) ? app : nullptr;
+}
+
+/// Posts a condition of the station Ma, as the sensor service does.
+bool post_condition(test::App* poster, const char* condition, WallTime posted) {
+  const auto body = client::Message().set("station", "Ma").set("condition", condition);
+  return poster != nullptr &&
+         tools::post_news(poster->process(), sensors::protocol::kStationCondition, body, posted);
 }
 
 }  // namespace
@@ -139,6 +159,63 @@ class TstSchedulingRestart : public QObject {
     hosts.options.clock_factor = 600;
     QVERIFY(hosts.serve() && hosts.restart(12h));
     QCOMPARE(hosts.book().now_ms / stations::kPlantHour, 12);
+  }
+
+  // The book's time lags the clock, so the last report can be later than the last command.
+  void conditionReport_justBeforeAnOutage_doesNotHideTheNextOne_data() {
+    QTest::addColumn<double>("clock_factor");
+    QTest::addColumn<int>("outage_hours");
+    QTest::addColumn<QByteArray>("condition");
+    QTest::newRow("fast clock, silent") << 600.0 << 0 << QByteArray("silent");
+    QTest::newRow("fast clock, failed") << 600.0 << 0 << QByteArray("failed");
+    QTest::newRow("clocks set back") << 1.0 << -1 << QByteArray("silent");
+  }
+  void conditionReport_justBeforeAnOutage_doesNotHideTheNextOne() {
+    QFETCH(const double, clock_factor);
+    QFETCH(const int, outage_hours);
+    QFETCH(const QByteArray, condition);
+    SchedulingHosts hosts;
+    hosts.options.clock_factor = clock_factor;
+    const auto is_up = [&] {
+      return hosts.book().station("Ma")->condition == dispatch::Condition::kUp;
+    };
+    test::App* const news = start_news(hosts);
+    QVERIFY(hosts.serve());
+    const dispatch::PlantTime before_ms = hosts.book().now_ms;
+    QVERIFY(hosts.plant.run_until([&] { return hosts.book().now_ms > before_ms; }));
+    hosts.plant.run(500ms);
+    QVERIFY(post_condition(news, condition.constData(), hosts.wall(1)));
+    QVERIFY(hosts.plant.run_until([&] { return !is_up(); }));
+    hosts.plant.run(200ms);
+    QVERIFY(hosts.book().station("Ma")->reported_ms > hosts.book().now_ms);
+
+    hosts.power_off();
+    hosts.shift_clocks(std::chrono::hours(outage_hours));
+    hosts.power_on();
+    QVERIFY(hosts.serve() && !is_up());
+    const WallTime before_the_restart{hosts.wall(1).ns - Duration(2s).count()};
+    QVERIFY(post_condition(start_news(hosts), "up", before_the_restart));
+    QVERIFY(hosts.plant.run_until(is_up));
+  }
+
+  void conditionReport_fromAClockThatIsAhead_doesNotHideTheNextOne() {
+    SchedulingHosts hosts;
+    const auto is_up = [&] {
+      return hosts.book().station("Ma")->condition == dispatch::Condition::kUp;
+    };
+    test::App* const news = start_news(hosts);
+    QVERIFY(hosts.serve());
+    QVERIFY(post_condition(news, "failed", WallTime{hosts.wall(1).ns + Duration(24h).count()}));
+    QVERIFY(hosts.plant.run_until([&] { return !is_up(); }));
+    QVERIFY(post_condition(news, "up", hosts.wall(1)));
+    QVERIFY(hosts.plant.run_until(is_up));
+
+    // The next oldest member replays both reports.
+    hosts.kill_member(1);
+    hosts.plant.run(5s);
+    QVERIFY(is_up());
+    QVERIFY(hosts.restart());
+    QVERIFY(hosts.book().now_ms < stations::kPlantHour && !hosts.has_alarm("plant.clock"));
   }
 
   void clockSetBack_whileRunning_doesNotShortenALaterOutage() {
