@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <signal.h>
 #include <sys/prctl.h>
+#include <sys/resource.h>
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
@@ -17,8 +18,9 @@ namespace {
 
 /// The child's side between fork and exec: only calls that are safe there.
 [[noreturn]] void become(const char* program, char** arguments, char** environment, int log_file,
-                         pid_t group, pid_t parent) {
-  setpgid(0, group);
+                         const Command& command, pid_t parent) {
+  setpgid(0, command.group);
+  setpriority(PRIO_PROCESS, 0, getpriority(PRIO_PROCESS, 0) + command.nice_increment);
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   if (getppid() != parent) _exit(127);  // it died before the line above
   for (int number = 1; number < NSIG; ++number) signal(number, SIG_DFL);
@@ -87,7 +89,7 @@ Result<pid_t> ChildProcesses::start(const Command& command) {
   const pid_t child = fork();
   if (child == 0) {
     become(words[0].c_str(), const_cast<char**>(arguments.data()),
-           const_cast<char**>(environment.data()), log_file, command.group, parent);
+           const_cast<char**>(environment.data()), log_file, command, parent);
   }
   const int failure = errno;
   sigprocmask(SIG_SETMASK, &before, nullptr);

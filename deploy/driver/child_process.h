@@ -19,6 +19,7 @@ struct Command {
   std::vector<std::string> environment;  ///< "NAME=value", added to this process's own
   std::filesystem::path log;             ///< standard output and error are appended here
   pid_t group = 0;                       ///< process group to join; 0: leads one of its own
+  int nice_increment = 0;                ///< added to this process's nice value; not negative
 };
 
 /// How a child ended.

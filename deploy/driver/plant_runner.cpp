@@ -7,11 +7,13 @@
 #include <algorithm>
 #include <cerrno>
 #include <cstring>
+#include <fstream>
 #include <system_error>
 
 #include "deploy/driver/interrupt.h"
 #include "deploy/driver/ports.h"
 #include "platform/base/assert.h"
+#include "platform/client/adapters/host.h"
 
 namespace cohort::deploy {
 namespace {
@@ -20,9 +22,24 @@ const std::string kStation = "station ";  // before its name
 /// In a small plant each station has its own process, so that stations fail independently.
 constexpr std::size_t kMaxSeparateStations = 64;
 constexpr std::size_t kStationsPerProcess = 256;
+/// Stations and services run at a lower priority than the daemons. At equal priority, a daemon on a
+/// busy machine can wait for a processor until the other sites remove it as silent.
+constexpr int kNiceIncrement = 10;
 
 std::string services_name(SiteId site) {
   return fmt::format("remote execution of site {}", site.value);
+}
+
+std::filesystem::path daemon_output_path(const config::PlantFile& plant, SiteId site) {
+  return config::log_directory(plant, site) / "cohortd.out";
+}
+
+/// Quotes the last line of the daemon's output, which explains why the daemon restarted.
+std::string describe_daemon_output(const std::filesystem::path& path) {
+  std::ifstream file(path);
+  std::string last_line;
+  for (std::string line; std::getline(file, line);) last_line = line;
+  return last_line.empty() ? "" : fmt::format(" (the daemon's last message: {})", last_line);
 }
 
 }  // namespace
@@ -72,6 +89,7 @@ Result<void> PlantRunner::start_station(const std::string& name) {
 Command PlantRunner::command_of(const std::string& station) const {
   Command command;
   command.log = plant_.plant.data_directory / "log" / ("station-" + station + ".out");
+  command.nice_increment = kNiceIncrement;
   const auto tool = options_.tools.find(station);
   if (tool == options_.tools.end()) {
     command.program = options_.programs / "cohort-station";
@@ -124,7 +142,7 @@ Result<void> PlantRunner::start_daemon(SiteId site) {
   Command command;
   command.program = options_.programs / "cohortd";
   command.arguments = site_arguments(site);
-  command.log = config::log_directory(plant_, site) / "cohortd.out";
+  command.log = daemon_output_path(plant_, site);
   const Result<pid_t> pid =
       start(fmt::format("daemon of site {}", site.value), site, std::move(command));
   if (!pid) return std::unexpected(pid.error());
@@ -143,6 +161,7 @@ Result<void> PlantRunner::start_services(SiteId site) {
   if (options_.kills) command.arguments.push_back("--drills");
   command.log = config::log_directory(plant_, site) / "remote-execution.out";
   command.group = groups_[site];
+  command.nice_increment = kNiceIncrement;  // inherited by the services that it starts
   const Result<pid_t> pid = start(services_name(site), site, std::move(command));
   if (!pid) return std::unexpected(pid.error());
   return {};
@@ -206,8 +225,11 @@ Result<void> PlantRunner::check() {
     const std::optional<Ending> ending = children_.ending(member.pid);
     if (!ending || std::ranges::find(members_, member.pid, &Member::pid) == members_.end())
       continue;
-    const std::string what = fmt::format("{} (process {}) exited unexpectedly, {}", member.name,
-                                         member.pid, to_string(*ending));
+    std::string what = fmt::format("{} (process {}) exited unexpectedly, {}", member.name,
+                                   member.pid, to_string(*ending));
+    if (member.name == services_name(member.site) && ending->exit_code == client::kExitDaemonGone) {
+      what += describe_daemon_output(daemon_output_path(plant_, member.site));
+    }
     if (!on_mended || ++mended_[member.name] > kMostTimes) {
       return make_error(Errc::kIo, what + ": see " + member.log.string());
     }

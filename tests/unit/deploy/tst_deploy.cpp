@@ -6,6 +6,7 @@
 
 #include <arpa/inet.h>
 #include <signal.h>
+#include <sys/resource.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -70,6 +71,38 @@ bool anything_runs_in_group(pid_t group) {
     if (fields >> state >> parent >> its_group && its_group == group && state != 'Z') return true;
   }
   return false;
+}
+
+/// A one-site plant whose programs are shell scripts. By default, they run until they are killed.
+struct ScriptedPlant {
+  ScriptedPlant() {
+    options.programs = path;
+    for (const char* program : {"cohort-station", "cohortd", "cohort-remote-execution"}) {
+      write_program(program, "exec sleep 100");
+    }
+    plant.path = path / "plant.toml";
+    plant.plant.data_directory = path;
+    plant.sites.push_back({SiteId{1}, "alpha", "127.0.0.1", 7401});
+    plant.stations.emplace_back().name = "Ma";
+    std::filesystem::create_directories(path / "log");
+    std::filesystem::create_directories(config::log_directory(plant, SiteId{1}));
+  }
+
+  void write_program(const std::string& name, const std::string& script) const {
+    std::ofstream(path / name) << "#!/bin/sh\n" << script << "\n";
+    std::filesystem::permissions(path / name, std::filesystem::perms::owner_all);
+  }
+
+  QTemporaryDir folder;
+  std::filesystem::path path = folder.path().toStdString();
+  Options options;
+  config::PlantFile plant;
+  ChildProcesses children;
+  PlantRunner runner{options, plant, children};
+};
+
+int nice_value(pid_t process) {
+  return getpriority(PRIO_PROCESS, static_cast<id_t>(process));
 }
 
 }  // namespace
@@ -378,22 +411,9 @@ class TstDeploy : public QObject {
   }
 
   void whatAVisitorKills_isStartedAgain_whereThePlantStaysUp() {
-    QTemporaryDir folder;
-    const std::filesystem::path path = folder.path().toStdString();
-    Options options;
-    options.programs = path;
-    for (const char* program : {"cohort-station", "cohortd"}) {
-      std::ofstream(path / program) << "#!/bin/sh\nexec sleep 100\n";
-      std::filesystem::permissions(path / program, std::filesystem::perms::owner_all);
-    }
-    config::PlantFile plant;
-    plant.path = path / "plant.toml";
-    plant.plant.data_directory = path;
-    plant.sites.push_back({SiteId{1}, "alpha", "127.0.0.1", 7401});
-    std::filesystem::create_directories(path / "log");
-    std::filesystem::create_directories(config::log_directory(plant, SiteId{1}));
-    ChildProcesses children;
-    PlantRunner runner(options, plant, children);
+    ScriptedPlant scripted;
+    ChildProcesses& children = scripted.children;
+    PlantRunner& runner = scripted.runner;
     const auto kill_daemon = [&] {
       const pid_t daemon = runner.daemon_pid(SiteId{1});
       kill(daemon, SIGKILL);
@@ -413,6 +433,33 @@ class TstDeploy : public QObject {
     QCOMPARE(runner.station_pid("Ma"), station);
     QVERIFY(kill_daemon());
     QVERIFY(!runner.check().has_value());  // it will not get well by itself
+  }
+
+  void runner_givesTheDaemonPriority_overStationsAndServices() {
+    constexpr int kMaxNice = 19;
+    const int own = nice_value(getpid());
+    if (own == kMaxNice) QSKIP("the test already runs at the lowest priority");
+    ScriptedPlant scripted;
+    QVERIFY(scripted.runner.start_station("Ma").has_value());
+    QVERIFY(scripted.runner.start_daemon(SiteId{1}).has_value());
+    QVERIFY(scripted.runner.start_services(SiteId{1}).has_value());
+    const pid_t services = scripted.runner.let_services_end(SiteId{1});
+    QTRY_VERIFY(nice_value(scripted.runner.station_pid("Ma")) > own);
+    QTRY_VERIFY(nice_value(services) > own);
+    QCOMPARE(nice_value(scripted.runner.daemon_pid(SiteId{1})), own);
+  }
+
+  void runner_servicesLoseTheirDaemon_errorQuotesTheDaemon() {
+    ScriptedPlant scripted;
+    std::ofstream(config::log_directory(scripted.plant, SiteId{1}) / "cohortd.out")
+        << "an earlier warning\nremoved from the site view\n";
+    scripted.write_program("cohort-remote-execution", "exit 5");
+    QVERIFY(scripted.runner.start_daemon(SiteId{1}).has_value());
+    QVERIFY(scripted.runner.start_services(SiteId{1}).has_value());
+    QTRY_VERIFY(!scripted.runner.check().has_value());
+    const std::string error = scripted.runner.check().error().text;
+    QVERIFY2(error.contains("exit code 5 (the daemon's last message: removed from the site view)"),
+             error.c_str());
   }
 
   void children_end_andTellHow() {
