@@ -10,6 +10,7 @@ endif()
 option(COHORT_LIBRARY_ONLY "Build only the platform's libraries: no Qt, services, console or tests" ${COHORT_IS_PART})
 option(COHORT_WERROR "Treat warnings as errors" ${PROJECT_IS_TOP_LEVEL})
 option(COHORT_CORE_ONLY "Build only base, wire and core (the second compiler's part)" OFF)
+set(COHORT_PRESET "" CACHE STRING "The name of the preset, which --version prints")
 set(COHORT_SANITIZE "" CACHE STRING "Sanitizers, as for -fsanitize= (empty: none)")
 option(COHORT_FUZZ "Build the fuzzers (needs COHORT_SANITIZE with fuzzer-no-link)" OFF)
 option(COHORT_COVERAGE "Count which lines and branches are reached (tests/coverage/run)" OFF)
@@ -27,7 +28,12 @@ set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON)  # who installs one part need not buil
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
 list(APPEND CMAKE_MODULE_PATH ${PROJECT_SOURCE_DIR}/cmake)
 
+# The installed libraries. cohort::sim includes instrumented builds of core, client and tools; tests link it instead of those.
+set(COHORT_COMPONENTS base wire task store client client_adapters config log tools core net sqlite store_sqlite daemon
+    core_instrumented client_instrumented tools_instrumented sim_checkers sim)
+
 include(Warnings)
+include(Optimize)
 include(Unite)
 include(Precompile)
 include(Layers)
@@ -49,13 +55,13 @@ find_package(spdlog REQUIRED)
 find_package(tomlplusplus REQUIRED)
 find_package(CLI11 REQUIRED)
 cohort_add_precompiled(standard)
+if(COHORT_QUICK)
+  cohort_add_precompiled(hot HEADER standard cohort_hot_options)
+endif()
 if(NOT COHORT_IS_PART)  # a part has too few sources of these kinds
-  cohort_add_precompiled(sockets Boost::headers)
-  cohort_add_precompiled(command_line WITH_CODE CLI11::CLI11)
-  cohort_add_precompiled(installed CLI11::CLI11)
-  cohort_add_precompiled(groups)
-  cohort_add_precompiled(services)
-  cohort_add_precompiled(program WITH_CODE CLI11::CLI11)
+  cohort_add_precompiled(groups EXTENDS standard)
+  cohort_add_precompiled(installed EXTENDS standard HEADER cli11 CLI11::CLI11)
+  cohort_add_precompiled(installed_sockets EXTENDS standard HEADER asio Boost::headers)
 endif()
 if(COHORT_LIBRARY_ONLY)
   add_subdirectory(platform)
@@ -93,6 +99,17 @@ endif()
 # Qt would tell every test the folders of its sources and its build: then no clone of the repository
 # could use what another one has compiled.
 set_target_properties(Qt6::Test PROPERTIES INTERFACE_COMPILE_DEFINITIONS QT_TESTLIB_LIB)
+
+cohort_add_precompiled(common WITH_CODE)
+if(TARGET cohort_templates_common)  # Unoptimized programs would spend a quarter of their time in this code.
+  target_link_libraries(cohort_templates_common PRIVATE cohort_hot_options)
+endif()
+cohort_add_precompiled(command_line WITH_CODE EXTENDS common HEADER cli11 CLI11::CLI11)
+cohort_add_precompiled(plant_model WITH_CODE EXTENDS common)
+cohort_add_precompiled(equipment WITH_CODE EXTENDS plant_model)
+cohort_add_precompiled(sockets WITH_CODE EXTENDS equipment HEADER asio Boost::headers)
+cohort_add_precompiled(services WITH_CODE EXTENDS equipment)
+cohort_add_precompiled(program WITH_CODE EXTENDS services CLI11::CLI11)
 
 add_subdirectory(platform)
 add_subdirectory(sensors)

@@ -5,10 +5,6 @@
 include(GNUInstallDirs)
 include(CMakePackageConfigHelpers)
 
-# cohort::sim includes instrumented builds of the core, client and tools libraries. Tests link it instead of those.
-set(COHORT_COMPONENTS base wire task store client client_adapters config log tools core net sqlite store_sqlite daemon
-    core_instrumented client_instrumented tools_instrumented sim_checkers sim)
-
 set(headers_to ${CMAKE_INSTALL_INCLUDEDIR}/cohort)
 set(libraries)
 foreach(name IN LISTS COHORT_COMPONENTS)

@@ -1,28 +1,25 @@
-# cohort_add_test(NAME LABEL label SOURCES ... DEPS our libraries... [EXTERNAL ...] [GUI] [ALONE] [CUT] [TIMEOUT s])
-# A Qt Test class in a source called NAME.cpp, with QTEST_GUILESS_MAIN (QTEST_MAIN with GUI), run headless by
-# CTest. The tests of a folder are linked into one program (tests/program/test_program.h), and bin/NAME is a
-# link to it. ALONE: a program of its own, because it has definitions of its own; so has one with GUI, for which Qt
-# Test has more in its headers. CUT: with COHORT_INCREMENTAL, the test begins a new unit (cmake/Unite.cmake).
+# cohort_add_test(NAME LABEL label SOURCES ... DEPS our libraries... [EXTERNAL ...] [GUI] [CUT] [TIMEOUT s])
+# Adds a Qt Test class from the source NAME.cpp, which ends with QTEST_GUILESS_MAIN (QTEST_MAIN with GUI). CTest runs it
+# headless. The tests of a folder are linked into one program (tests/program/test_program.h), and bin/NAME is a link to it.
+# Tests of the console have a second program, because Qt Test's headers differ with widgets.
+# CUT: with COHORT_INCREMENTAL, the test begins a new unit (cmake/Unite.cmake).
 function(cohort_add_test name)
-  cmake_parse_arguments(ARG "GUI;ALONE;CUT" "LABEL;TIMEOUT" "SOURCES;DEPS;EXTERNAL" ${ARGN})
+  cmake_parse_arguments(ARG "GUI;CUT" "LABEL;TIMEOUT" "SOURCES;DEPS;EXTERNAL" ${ARGN})
   list(TRANSFORM ARG_DEPS PREPEND cohort_)
-  if(ARG_GUI)
+  file(RELATIVE_PATH program ${PROJECT_SOURCE_DIR}/tests ${CMAKE_CURRENT_SOURCE_DIR})
+  string(REPLACE "/" "-" program "tests-${program}")
+  if(ARG_GUI OR ARG_DEPS MATCHES "cohort_console_")
     list(APPEND ARG_EXTERNAL Qt6::Widgets)
+    string(APPEND program -widgets)
   endif()
-  if(ARG_ALONE OR ARG_GUI)
-    add_executable(${name})
-    _cohort_add_mocs(${name} ${ARG_SOURCES})
-    target_sources(${name} PRIVATE ${ARG_SOURCES})
-    _cohort_prepare_test_program(${name} ${ARG_DEPS} ${ARG_EXTERNAL})
-    _cohort_choose_test_precompiled(${name})
-  else()
-    _cohort_join_test(${name})
-  endif()
+  _cohort_join_test(${name})
   if(NOT ARG_TIMEOUT)
     set(ARG_TIMEOUT 120)
   endif()
   if(COHORT_SANITIZE)  # instrumented code runs up to ten times slower
     math(EXPR ARG_TIMEOUT "10 * ${ARG_TIMEOUT}")
+  elseif(COHORT_QUICK)
+    math(EXPR ARG_TIMEOUT "3 * ${ARG_TIMEOUT}")
   endif()
   add_test(NAME ${name} COMMAND ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/${name})
   cohort_label_needs(${ARG_LABEL} ${name})
@@ -40,6 +37,11 @@ function(cohort_label_needs label)
     add_custom_target(${label}-tests)
   endif()
   add_dependencies(${label}-tests ${ARGN})
+endfunction()
+
+# Moves the tests in `ARGN` to the second tier, as part of `group`, which tests/second-tier must list.
+function(cohort_move_to_second_tier group)
+  set_property(TEST ${ARGN} APPEND PROPERTY LABELS second ${group})
 endfunction()
 
 # Registers a placeholder for a test whose prerequisite is missing, so that tests/run lists it with `remedy`.
@@ -62,24 +64,17 @@ function(_cohort_add_mocs program)
   endforeach()
 endfunction()
 
-function(_cohort_prepare_test_program program)
-  target_include_directories(${program} PRIVATE ${PROJECT_SOURCE_DIR}/tests ${CMAKE_CURRENT_BINARY_DIR}/moc)
-  target_link_libraries(${program} PRIVATE ${ARGN} Qt6::Test cohort_options cohort_test_options)
-endfunction()
-
 function(_cohort_choose_test_precompiled program)
   get_target_property(libraries ${program} LINK_LIBRARIES)
   set(kind test)
-  if(libraries MATCHES "_instrumented|cohort_sim(_|;)")
-    set(kind sim_test)
-  elseif("Qt6::Widgets" IN_LIST libraries OR "cohort_console_models" IN_LIST libraries)
+  if("Qt6::Widgets" IN_LIST libraries)
     set(kind window_test)
   elseif("cohort_mini_fab" IN_LIST libraries OR "cohort_dispatch" IN_LIST libraries)
     set(kind plant_test)
   endif()
   cohort_use_precompiled(${program} ${kind})
   # The fixtures in the precompiled header refer to the core. Only with WITH_CODE does the linker drop them if they are unused.
-  if(NOT COHORT_PRECOMPILED_CODE AND NOT kind STREQUAL "sim_test")
+  if(NOT COHORT_PRECOMPILED_CODE AND NOT libraries MATCHES "_instrumented|cohort_sim(_|;)")
     target_link_libraries(${program} PRIVATE $<LINK_ONLY:cohort_core>)
   endif()
 endfunction()
@@ -90,13 +85,12 @@ if(NOT COHORT_FUZZ)
   target_compile_options(cohort_test_options INTERFACE -O0)
 endif()
 
-# Adds a test to the program of its folder, which the folder's first one begins.
+# Adds a test to `program`, which the first test creates.
 macro(_cohort_join_test name)
-  file(RELATIVE_PATH program ${PROJECT_SOURCE_DIR}/tests ${CMAKE_CURRENT_SOURCE_DIR})
-  string(REPLACE "/" "-" program "tests-${program}")
   if(NOT TARGET ${program})
     add_executable(${program})
-    _cohort_prepare_test_program(${program} cohort_test_program fmt::fmt)
+    target_include_directories(${program} PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/moc)
+    target_link_libraries(${program} PRIVATE cohort_test_program cohort_test_paths fmt::fmt Qt6::Test cohort_options cohort_test_options)
     target_compile_options(${program} PRIVATE "SHELL:-include program/test_program.h")
     cmake_language(EVAL CODE "cmake_language(DEFER CALL _cohort_unite_tests ${program})")
   endif()
@@ -111,10 +105,36 @@ macro(_cohort_join_test name)
   file(CREATE_LINK ${program} ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/${name} SYMBOLIC)
 endmacro()
 
+# In the quick build, makes `program` use the plant simulator's optimized copy of the plant book, whose mutants are off.
+function(cohort_use_optimized_book program)
+  if(COHORT_QUICK)
+    target_link_libraries(${program} PRIVATE $<LINK_ONLY:cohort_dispatch_instrumented>)
+    target_link_options(${program} PRIVATE $<TARGET_FILE:cohort_dispatch_instrumented>)
+  endif()
+endfunction()
+
+# Does for a test program what cohort_link_hot_first() does for the product.
+function(_cohort_link_hot_first_in_tests program)
+  get_target_property(libraries ${program} LINK_LIBRARIES)
+  set(uses)
+  foreach(library IN LISTS libraries)
+    if(TARGET ${library} AND library MATCHES "^cohort_(.*)")
+      get_property(indirect TARGET ${library} PROPERTY COHORT_USES)
+      if(indirect)
+        list(APPEND uses ${CMAKE_MATCH_1} ${indirect})
+      endif()
+    endif()
+  endforeach()
+  list(REMOVE_DUPLICATES uses)
+  set_target_properties(${program} PROPERTIES COHORT_USES "${uses}")
+  cohort_link_hot_first(${program})
+endfunction()
+
 # Once a folder has named all its tests, they are compiled some at a time: they read the same headers and instantiate the
 # same templates. One that opens a namespace of the product cannot stand in another one, and is compiled by itself.
 function(_cohort_unite_tests program)
   _cohort_choose_test_precompiled(${program})
+  _cohort_link_hot_first_in_tests(${program})
   get_target_property(sources ${program} COHORT_SOURCES)
   set(tests)
   foreach(source IN LISTS sources)
@@ -152,18 +172,15 @@ function(cohort_add_unit_mutant mutant test)
   endif()
   get_target_property(program ${test} COHORT_PROGRAM)
   set(folder ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/instrumented)
-  if(NOT program)
-    set(program ${test})
-  else()
-    file(MAKE_DIRECTORY ${folder})
-    file(CREATE_LINK ${program} ${folder}/${test} SYMBOLIC)
-  endif()
+  file(MAKE_DIRECTORY ${folder})
+  file(CREATE_LINK ${program} ${folder}/${test} SYMBOLIC)
   if(NOT TARGET ${program}-instrumented)
     _cohort_link_instrumented(${program} ${folder} ${ARG_DEPS})
   endif()
   add_test(NAME mutant_${mutant} COMMAND ${PROJECT_SOURCE_DIR}/tests/unit/detect_mutant ${mutant} ${folder}/${test} ${ARG_FUNCTION})
-  set_tests_properties(mutant_${mutant} PROPERTIES LABELS mutants TIMEOUT 1200
+  set_tests_properties(mutant_${mutant} PROPERTIES TIMEOUT 1200
     ENVIRONMENT "QT_QPA_PLATFORM=offscreen;XDG_RUNTIME_DIR=${PROJECT_BINARY_DIR}/xdg")
+  cohort_move_to_second_tier(mutants mutant_${mutant})
 endfunction()
 
 # Links a test program's objects a second time, into `folder`. The instrumented libraries in `ARGN` come first, so the

@@ -1,9 +1,8 @@
 # The operator console: models without widgets, a bridge to the plant, pages, the program.
 add_library(cohort_console_options INTERFACE)
 target_compile_definitions(cohort_console_options INTERFACE QT_NO_CAST_FROM_ASCII)
-cohort_add_precompiled(models Qt6::Core cohort_console_options)
-cohort_add_precompiled(bridge Qt6::Core cohort_console_options)
-cohort_add_precompiled(widgets Qt6::Widgets cohort_console_options)
+cohort_add_precompiled(models WITH_CODE EXTENDS common Qt6::Core cohort_console_options)
+cohort_add_precompiled(widgets WITH_CODE EXTENDS models Qt6::Widgets cohort_console_options)
 set(CMAKE_AUTOMOC ON)
 add_subdirectory(models)
 add_subdirectory(pages)

@@ -1,1 +1,16 @@
 add_subdirectory(driver)
+
+# The programs that each first use needs (docs/build.md).
+function(add_program_group name)
+  add_custom_target(${name})
+  add_dependencies(${name} ${ARGN})
+endfunction()
+add_program_group(cohort-services cohortd cohort-alarms cohort-charts cohort-clock cohort-emulsion cohort-news cohort-operators
+  cohort-processing cohort-recorder cohort-remote-execution cohort-scheduling cohort-sensors cohort-transport)
+add_program_group(cohort-gateways cohort-alarm-notification cohort-history-forwarding cohort-history-gateway cohort-mes-gateway
+  cohort-mqtt-gateway cohort-workstation-gateway)
+add_program_group(cohort-line cohort-services cohort cohort-console)
+# deploy/demo starts its lots after the first of these two groups.
+add_program_group(cohort-plant-first cohort-services cohort-station cohort-demo)
+add_program_group(cohort-plant-tools cohort cohort-check cohort-console)
+add_program_group(cohort-plant cohort-plant-first cohort-plant-tools cohort-gateways cohort-plan)

@@ -5,7 +5,7 @@ add_subdirectory(aggregate)
 add_subdirectory(export)
 add_subdirectory(table)
 add_subdirectory(zone)
-cohort_add_library(sensors LAYER sensors
+cohort_add_library(sensors LAYER sensors HOT
   SOURCES query/aggregates.cpp query/answers.cpp query/search.cpp query/search.h api.h protocol/changes.h store/digest.cpp store/digest.h store/event.cpp store/event.h store/limits.h protocol/members.h protocol/measurements.h
           store/memory_store.cpp store/memory_store.h modbus/device.cpp modbus/device.h query/questions.h store/reading.cpp store/reading.h
           store/chunk_codec.cpp store/chunk_codec.h store/columns.cpp store/columns.h store/chunk.cpp store/chunk.h

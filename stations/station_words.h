@@ -9,12 +9,9 @@
 
 #include "stations/equipment.h"
 #include "stations/gem/gem300/process_jobs.h"
+#include "stations/model/ports.h"
 
 namespace cohort::stations {
-
-/// A station has two ports: one for the host that gives it work, and this far above it one for a
-/// host that collects its readings. Each serves one host at a time.
-inline constexpr std::uint16_t kDataPortOffset = 1000;
 
 // ---- variables
 inline constexpr std::uint64_t kStationName = 1;

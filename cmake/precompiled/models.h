@@ -8,16 +8,21 @@
 #include <QRegularExpression>
 #include <QSet>
 
+#include "common.h"
+#include "console/models/common/row_table.h"
+#include "console/models/feed/plant_source.h"
+#include "console/models/history/history_question.h"
+#include "console/models/incidents/incident.h"
 #include "console/models/state/plant_event.h"
-#include "standard.h"
-#include "values.h"
+#include "console/models/state/shell_state.h"
 
 namespace cohort::precompiled {
 
 /// Exists only to instantiate templates and is never called. See standard.h.
-inline void instantiate(console::PlantEvent& event, console::PlantState& state) {
-  instantiate_value(event);
-  instantiate_value(state);
+inline void instantiate_console() {
+  instantiate_values<console::PlantEvent, console::PlantState, console::HistoryQuestion,
+                     console::HistoryAnswer, console::CommandDraft, console::Incident,
+                     console::TableRow, QStringList>();
 }
 
 }  // namespace cohort::precompiled

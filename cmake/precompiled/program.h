@@ -1,8 +1,7 @@
-// Precompiled header for the `cohort` commands.
+// Precompiled header for the services' programs and the `cohort` commands.
 #pragma once
 
 #include <future>
 
-#include "command_line.h"
-#include "platform/client/adapters/host.h"
+#include "cli11.h"
 #include "services.h"

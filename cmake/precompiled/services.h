@@ -1,7 +1,32 @@
-// Precompiled header for the plant's services.
+// Precompiled header for the plant's services and their clients.
 #pragma once
 
-#include "groups.h"
-#include "services/dispatch/book/book.h"
+#include "equipment.h"
+#include "platform/client/adapters/host.h"
+#include "platform/tools/news.h"
+#include "platform/tools/plant_level.h"
+#include "platform/tools/replicated_data.h"
+#include "sensors/store/store.h"
+#include "services/alarms/api.h"
+#include "services/dispatch/plant_book.h"
 #include "services/gate/api.h"
+#include "services/gate/gate.h"
 #include "services/member/service_member.h"
+#include "services/recorder/api.h"
+#include "services/remote_execution/api.h"
+#include "services/scheduling/api.h"
+#include "services/station_service/api.h"
+
+namespace cohort::precompiled {
+
+/// Exists only to instantiate templates and is never called. See standard.h.
+inline void instantiate_services() {
+  instantiate_values<services::dispatch::Book, services::dispatch::Command, services::dispatch::Lot,
+                     services::dispatch::Order, services::dispatch::ArchiveEntry,
+                     services::MemberOptions, services::news::Standing, services::recorder::Entry,
+                     tools::Domain>();
+  instantiate_vectors<services::catalog::HoldEntry, services::catalog::Recommendation,
+                      tools::Domain>();
+}
+
+}  // namespace cohort::precompiled

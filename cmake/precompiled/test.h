@@ -1,12 +1,12 @@
 // Precompiled header for tests, including shared fixtures.
 #pragma once
 
-#include <QtTest>
 #include <sstream>
 
-#include "groups.h"
+#include "asio.h"
+#include "common.h"
 #include "platform/net/runtime.h"
-#include "sockets.h"
+#include "qt_test.h"
 #include "unit/core/plant.h"
 #include "unit/tools/tool_house.h"
 

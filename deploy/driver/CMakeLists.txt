@@ -1,21 +1,11 @@
-# The driver behind deploy/demo, and two targets: what the shipped plant runs while lots go through it, and everything that a plant needs.
+# The driver behind deploy/demo.
 cohort_add_library(deploy_driver LAYER deploy_driver COLD
   SOURCES child_process.cpp child_process.h interrupt.cpp interrupt.h ports.cpp ports.h
     run_directory.cpp run_directory.h CUT run_record.cpp run_record.h options.cpp options.h
     station_audit.cpp station_audit.h terminal.cpp terminal.h
-    CUT build_progress.cpp build_progress.h text_report.cpp text_report.h
+    CUT text_report.cpp text_report.h
   DEPS base config stations stations_config
   EXTERNAL CLI11::CLI11 fmt::fmt)
-
-add_custom_target(cohort-plant)
-add_custom_target(cohort-plant-first)
-add_dependencies(cohort-plant-first
-  cohortd cohort-alarms cohort-charts cohort-clock cohort-emulsion cohort-news cohort-operators cohort-processing cohort-recorder
-  cohort-remote-execution cohort-scheduling cohort-sensors cohort-station cohort-transport)
-add_dependencies(cohort-plant
-  cohort cohort-alarm-notification cohort-check cohort-console cohort-history-forwarding cohort-history-gateway cohort-workstation-gateway
-  cohort-mes-gateway cohort-mqtt-gateway cohort-plan)
-add_dependencies(cohort-plant cohort-plant-first)
 
 # Runs a plant as child processes, injects failures and checks the results.
 cohort_add_library(plant_driver LAYER deploy_driver COLD
@@ -26,4 +16,3 @@ cohort_add_library(plant_driver LAYER deploy_driver COLD
 cohort_add_executable(cohort-demo LAYER deploy_driver COLD
   SOURCES main.cpp preflight.cpp preflight.h script.cpp script.h
   DEPS plant_driver)
-add_dependencies(cohort-plant-first cohort-demo)

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Sourced by deploy/demo to answer --help and reject obvious mistakes before a long build. cohort-demo does the full validation.
-# The options come from help.txt. After changing one: build/release/bin/cohort-demo --help >deploy/driver/help.txt
+# The options come from help.txt. After changing one: build/quick/bin/cohort-demo --help >deploy/driver/help.txt
 
 usage_error() {
   echo "demo: $1; see deploy/demo --help" >&2
@@ -23,10 +23,12 @@ check_plant_file() {
   LC_ALL=C grep -qI '' -- "$1" || usage_error "--plant $1: not a text file"
 }
 
-# check_arguments HELP_FILE ARGUMENT...: exits with 0 after --help and with 2 after a mistake.
+# check_arguments HELP_FILE ARGUMENT...: exits with 0 after --help and with 2 after a mistake. Otherwise leaves
+# the value of each given option in the array `values`.
 check_arguments() {
   local help=$1 argument option type
-  local -A types=() values=()
+  local -A types=()
+  declare -gA values=()
   shift
   for argument; do
     [[ $argument != -h && $argument != --help ]] || { sed 's|^Usage: cohort-demo|Usage: deploy/demo|' "$help"; exit 0; }

@@ -18,6 +18,7 @@
 #include "deploy/driver/station_audit.h"
 #include "deploy/driver/terminal.h"
 #include "deploy/driver/text_report.h"
+#include "platform/config/version.h"
 #include "stations/config/fab_file.h"
 
 namespace cohort::deploy {
@@ -85,6 +86,10 @@ class Run {
 
   void run_lots() {
     terminal_.say(fmt::format("Plant file {}", plant_.path.string()));
+    if (const auto warning = config::quick_build_warning(plant_.stations.size())) {
+      terminal_.say(
+          fmt::format("Warning: {}, as COHORT_PRESET=release deploy/demo does.", *warning));
+    }
     if (stays_up() || wants_console()) {
       runner_.on_mended = [this](const std::string& what) { terminal_.say(what); };
     }

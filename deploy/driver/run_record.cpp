@@ -127,6 +127,12 @@ std::vector<std::string> judge_lots(const RunRecord& record) {
   return objections;
 }
 
+bool fell_behind_forecast(const RunRecord& record) {
+  constexpr double kMaxDifference = 0.2;
+  const std::vector<ForecastRow> rows = forecast_rows(record);
+  return !rows.empty() && rows.back().difference() > kMaxDifference;
+}
+
 std::string to_json(const RunRecord& record) {
   nlohmann::json json = lists_to_json(record);
   json["planned"] = record.planned;
@@ -137,6 +143,7 @@ std::string to_json(const RunRecord& record) {
   json["mean_cycle_time_h"] = record.mean_cycle_time_h;
   json["plant_time_h"] = record.plant_time_h;
   json["clock_factor"] = record.clock_factor;
+  json["fell_behind"] = fell_behind_forecast(record);
   json["wall_s"] = record.wall_s;
   json["duplicates_refused"] = record.duplicates_refused;
   json["news"] = record.news;

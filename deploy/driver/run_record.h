@@ -107,6 +107,10 @@ struct ForecastRow {
 /// Returns a row per product and a total, or no rows if there was no forecast.
 std::vector<ForecastRow> forecast_rows(const RunRecord& record);
 
+/// Returns true if the mean cycle time exceeds the forecast by more than 20 %. The forecast assumes
+/// that the plant reacts at once, so the usual cause is a machine that is too slow for the clock.
+bool fell_behind_forecast(const RunRecord& record);
+
 /// One JSON object.
 std::string to_json(const RunRecord& record);
 

@@ -5,7 +5,6 @@
 #include <fstream>
 #include <utility>
 
-#include "deploy/driver/build_progress.h"
 #include "services/emulsion/api.h"
 
 namespace cohort::deploy {
@@ -205,8 +204,11 @@ void Script::show(const Progress& progress) {
 
 void Script::show_build(const std::string& plant_status) {
   std::ifstream log(options_.project / "build/demo-build.log");  // Written by deploy/demo.
-  const BuildProgress build = parse_build_log(log);
-  terminal_.progress(format_build_progress(build) + "; " + plant_status, build.milestone());
+  std::string progress = "build: starting";
+  int updates = 0;
+  // A last line without a newline is still being written.
+  for (std::string line; std::getline(log, line) && !log.eof(); ++updates) progress = line;
+  terminal_.progress(progress + "; " + plant_status, updates);
 }
 
 }  // namespace cohort::deploy

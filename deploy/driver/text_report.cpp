@@ -141,7 +141,15 @@ std::string format_forecast(const RunRecord& record) {
                     fmt::format("{:.1f} h", row.happened_h),
                     fmt::format("{:+.1f} %", 100 * row.difference())});
   }
-  return format_table("lrrrr", rows);
+  const std::string table = format_table("lrrrr", rows);
+  if (!fell_behind_forecast(record)) return table;
+  return table +
+         fmt::format(
+             "Warning: cycle times are far above the forecast, so the plant probably fell behind "
+             "its clock.\n"
+             "At {:.0f} times real time, every second that it needs to react or to recover from a\n"
+             "failure adds {:.0f} minutes. Use a lower --clock-factor, or a less busy machine.\n",
+             record.clock_factor, record.clock_factor / 60);
 }
 
 std::string format_totals(const RunRecord& record) {

@@ -61,10 +61,10 @@ PAGES = {
 FOLDER = "/usr/share/doc/cohort"
 #: Patterns for source-tree paths, and their installed equivalents.
 NAMES = (
-    (r'(?m)^export PATH="\$PWD/build/release/bin:\$PATH".*\n', ""),
-    (r' PATH="\$PWD/build/release/bin:\$PATH"', ""),
+    (r'(?m)^export PATH="\$PWD/build/(?:quick|release)/bin:\$PATH".*\n', ""),
+    (r' PATH="\$PWD/build/(?:quick|release)/bin:\$PATH"', ""),
     (r"\bdeploy/(accounts|certificates|demo|hosts)\b", r"cohort-\1"),
-    (r"\bbuild/release/bin/", ""),
+    (r"\bbuild/(?:quick|release)/bin/", ""),
     (r"\bdeploy/config/", "/usr/share/cohort/"),
     (r"\bbuild/demo\b", "~/.local/state/cohort/demo"),
     (r"\bbuild/(my-|equipment|coater|\w+\.(?:csv|html))", r"\1"),

@@ -3,4 +3,4 @@ cohort_add_library(config LAYER config
     program_flags.h retention_table.cpp retention_table.h version.cpp version.h time_zone.cpp time_zone.h workstations.cpp workstations.h CUT file_error.h files.cpp files.h output_file.cpp output_file.h
   DEPS base
   EXTERNAL fmt::fmt CLI11::CLI11)
-target_compile_definitions(cohort_config PRIVATE COHORT_VERSION="${PROJECT_VERSION}")
+target_compile_definitions(cohort_config PRIVATE COHORT_VERSION="${PROJECT_VERSION}" COHORT_PRESET="${COHORT_PRESET}")

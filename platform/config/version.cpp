@@ -10,6 +10,7 @@ namespace cohort::config {
 
 namespace {
 
+constexpr std::string_view kPreset = COHORT_PRESET;
 constexpr std::size_t kBytesShown = 8;
 constexpr std::size_t kAlign = 4;
 
@@ -58,8 +59,17 @@ std::string version_text(std::string_view program) {
   std::string build;
   ::dl_iterate_phdr(look_at_program, &build);
   std::string text = fmt::format("{} {}", program, COHORT_VERSION);
+  if (!kPreset.empty()) text += fmt::format(" ({})", kPreset);
   if (!build.empty()) text += ", build " + build;
   return text;
+}
+
+std::optional<std::string> quick_build_warning(std::size_t station_count) {
+  if (kPreset != "quick" || station_count <= kMaxQuickBuildStations) return std::nullopt;
+  return fmt::format(
+      "this plant has {} stations, but the quick build is mostly unoptimized and meant for up to "
+      "{}; install the packages, or run deploy/build plant cohort-plant and use build/release/bin",
+      station_count, kMaxQuickBuildStations);
 }
 
 }  // namespace cohort::config

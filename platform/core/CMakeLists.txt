@@ -16,4 +16,4 @@ set(sources_of_views
   CUT site_levels.cpp site_levels.h state_of_views.cpp view_acceptor.cpp view_acceptor.h view_basis.cpp view_basis.h
   view_change.cpp view_change.h view_closing.cpp view_closing.h view_forming.cpp view_forming.h CUT view_leases.cpp view_leases.h
   view_log.cpp view_log.h view_override.cpp view_override.h view_proposer.cpp view_proposer.h view_sender.cpp view_sender.h)
-cohort_add_library(core LAYER core INSTRUMENTED SOURCES ${sources} ${sources_of_views} DEPS base wire)
+cohort_add_library(core LAYER core HOT INSTRUMENTED SOURCES ${sources} ${sources_of_views} DEPS base wire)

@@ -13,6 +13,7 @@
 #include "platform/base/heap_trim.h"
 #include "platform/config/plant_file.h"
 #include "platform/config/program_flags.h"
+#include "platform/config/version.h"
 #include "platform/daemon/lock_file.h"
 #include "platform/daemon/restart.h"
 #include "platform/daemon/service_manager.h"
@@ -234,6 +235,9 @@ int run(char** argv, const Options& options) {
   auto log = LogFile::open("cohortd", config::log_directory(*plant, site) / "cohortd.log",
                            options.verbose, config::limit_of_files(*plant, LogFile::kBytes));
   if (!log) return complain(kExitCannotStart, log.error().text);
+  if (const auto warning = config::quick_build_warning(plant->stations.size())) {
+    (*log)->write(LogLevel::kWarning, *warning);
+  }
   std::optional<int> code;
   bool disk_failed = false;
   {

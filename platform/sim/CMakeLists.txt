@@ -3,7 +3,7 @@ foreach(name core client tools)
 endforeach()
 
 add_subdirectory(checkers)
-cohort_add_library(sim LAYER sim
+cohort_add_library(sim LAYER sim HOT
   SOURCES
     action.cpp action.h active_faults.cpp active_faults.h actor.h client_port.cpp client_port.h clock.h crowd.cpp crowd.h decide.h digest.h disk.cpp disk.h
     durable_watch.cpp durable_watch.h

@@ -1,4 +1,4 @@
-cohort_add_library(sensors_sqlite LAYER sensors_adapters
+cohort_add_library(sensors_sqlite LAYER sensors_adapters HOT
   SOURCES catalogue.cpp catalogue.h change.cpp change.h database.cpp database.h format3_store.cpp format3_store.h shared_state.h
           sqlite_store.cpp sqlite_store.h store_chunks.cpp store_conversion.cpp store_expiry.cpp store_reader.cpp store_reader.h
           store_repair.cpp store_writer.cpp store_writer.h tail.cpp tail.h taken_log.cpp taken_log.h temporary_store.cpp temporary_store.h

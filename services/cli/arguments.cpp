@@ -139,6 +139,11 @@ Result<std::optional<WallTime>> parse_past(std::string_view text, WallTime now,
   return *moment;
 }
 
+WallTime wall_now() {
+  const auto since_epoch = std::chrono::system_clock::now().time_since_epoch();
+  return WallTime{std::chrono::duration_cast<std::chrono::nanoseconds>(since_epoch).count()};
+}
+
 std::string user_name() {
   for (const char* const variable : {"USER", "LOGNAME"}) {
     const char* const name = std::getenv(variable);

@@ -55,6 +55,9 @@ Result<WallTime> parse_moment(std::string_view text, WallTime now,
 Result<std::optional<WallTime>> parse_past(std::string_view text, WallTime now,
                                            BareDate bare_date = BareDate::kStartOfDay);
 
+/// Returns the current time of the system clock.
+WallTime wall_now();
+
 /// The name of this process's user, also where the environment does not have it (cron, containers).
 std::string user_name();
 

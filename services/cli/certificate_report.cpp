@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "platform/client/adapters/host.h"
 #include "platform/config/files.h"
 #include "platform/config/workstations.h"
 #include "platform/task/timeout.h"
@@ -56,7 +57,7 @@ task::Task<wire::Message::List> query_certificates(Context context) {
   const bool is_serving = context.process().id().valid() && context.process().serving();
   if (is_serving && plant.service(remote_execution::kGroup) != nullptr) {
     auto query =
-        task::within(context.host->scheduler(), remote_execution::list_all(context.process()),
+        task::within(context.host().scheduler(), remote_execution::list_all(context.process()),
                      kCertificateQueryTimeout);
     auto sites = co_await query;
     if (sites && *sites) {
@@ -69,7 +70,7 @@ task::Task<wire::Message::List> query_certificates(Context context) {
       }
     }
   }
-  const SiteId local = context.host->site().number;
+  const SiteId local = context.host().site().number;
   const auto files = net::plant_certificate_files(plant.plant.tls_directory, {}, local);
   if (config::is_workstation_bundle(plant)) {
     rows.push_back(to_certificate_message("workstation", read_certificate_status(plant, {})));

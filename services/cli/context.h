@@ -6,17 +6,41 @@
 #include <string_view>
 
 #include "platform/base/time.h"
-#include "platform/client/adapters/host.h"
+#include "platform/config/plant_file.h"
 #include "platform/task/task.h"
 #include "sensors/store/store.h"
 #include "services/cli/printer.h"
 #include "services/gate/api.h"
 
+namespace cohort::client {
+class Host;
+}
+namespace cohort::services::run_review {
+struct Lineage;
+}
+
 namespace cohort::cli {
+
+struct Context;
+
+/// The connection to a running plant. Commands that also work on files reach the plant only through
+/// this interface, so that they build without it (docs/build.md).
+class PlantConnection {
+ public:
+  virtual ~PlantConnection() = default;
+  virtual client::Host& host() const = 0;
+  virtual client::Process& process() const = 0;
+  virtual const config::PlantFile& plant() const = 0;
+  /// Sends a user's change to `entry` of the sensor store.
+  virtual task::Task<Result<wire::Message>> change_sensors(const Context& context,
+                                                           std::uint8_t entry,
+                                                           wire::Message change) const = 0;
+  virtual task::Task<services::run_review::Lineage> find_lineage(std::string lot) const = 0;
+};
 
 /// Copied into each command; what it points to outlives the command.
 struct Context {
-  client::Host* host = nullptr;  ///< Null if the command runs on files.
+  const PlantConnection* connection = nullptr;  ///< Null if the command runs on files.
   Printer* printer = nullptr;
   bool json = false;
   bool dry_run = false;  ///< only say what the command would do
@@ -26,10 +50,11 @@ struct Context {
   bool yes = false;              ///< True if the user has confirmed the command with --yes.
   bool adds_utc_fields = false;  ///< True if line() receives scheduling's replies as JSON.
 
-  /// Returns false if the command runs on files. It must not call process() or plant() then.
-  bool has_plant() const { return host != nullptr; }
-  client::Process& process() const { return host->process(); }
-  const config::PlantFile& plant() const { return host->plant(); }
+  /// Returns false if the command runs on files. It must not call the next three methods then.
+  bool has_plant() const { return connection != nullptr; }
+  client::Host& host() const { return connection->host(); }
+  client::Process& process() const { return connection->process(); }
+  const config::PlantFile& plant() const { return connection->plant(); }
   /// The user who has logged in here, with what was seen.
   services::operators::Person person() const;
   /// For lists that grow while they are shown.

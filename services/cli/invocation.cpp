@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "platform/config/program_flags.h"
-#include "services/cli/commands.h"
 #include "services/cli/local_plant.h"
 #include "services/cli/shared_option_rules.h"
 
@@ -38,7 +37,7 @@ void allow_trailing_options(CLI::App& parent) {
   }
 }
 
-std::unique_ptr<CLI::App> make_app(Invocation& invocation) {
+std::unique_ptr<CLI::App> make_app(Invocation& invocation, AddCommands add_commands) {
   auto app = std::make_unique<CLI::App>(kDescription, "cohort");
   app->get_formatter()->column_width(kHelpColumn);
   app->footer(kFooter);
@@ -65,30 +64,7 @@ std::unique_ptr<CLI::App> make_app(Invocation& invocation) {
   app->add_option("--expect,--seen", invocation.seen,
                   "make the change only if the state still matches this value from --dry-run")
       ->type_name("TEXT");
-  add_site_commands(*app, invocation);
-  add_plant_commands(*app, invocation);
-  add_plant_file_commands(*app, invocation);
-  add_tool_commands(*app, invocation);
-  add_tool_integration(*app, invocation);
-  add_transaction_commands(*app, invocation);
-  add_news_command(*app, invocation);
-  add_record_commands(*app, invocation);
-  add_shift_commands(*app, invocation);
-  add_alarm_commands(*app, invocation);
-  add_chart_commands(*app, invocation);
-  add_lot_commands(*app, invocation);
-  add_material_commands(*app, invocation);
-  add_people_commands(*app, invocation);
-  add_audit_commands(*app, invocation);
-  add_service_commands(*app, invocation);
-  add_station_commands(*app, invocation);
-  add_recipe_commands(*app, invocation);
-  add_transport_commands(*app, invocation);
-  add_history_commands(*app, invocation);
-  add_clock_command(*app, invocation);
-  add_simulate_command(*app, invocation);
-  add_traveler_commands(*app, invocation);
-  add_derived_commands(*app, invocation);
+  add_commands(*app, invocation);
   allow_trailing_options(*app);
   return app;
 }
@@ -177,20 +153,22 @@ std::string no_plant_hint(const CLI::App& app, const Invocation& invocation) {
 }
 
 CalendarUse calendar_use_of(const CLI::App& app) {
+  const std::string command = app.get_subcommands().front()->get_name();
   for (const char* name : {"lots", "materials", "recipes", "report", "stations", "transport"}) {
-    if (app.got_subcommand(name)) return CalendarUse::kRequired;
+    if (command == name) return CalendarUse::kRequired;
   }
   for (const char* name : {"approve", "audit", "news", "plant", "record", "simulate"}) {
-    if (app.got_subcommand(name)) return CalendarUse::kOptional;
+    if (command == name) return CalendarUse::kOptional;
   }
   return CalendarUse::kNone;
 }
 
 }  // namespace
 
-std::variant<Invocation, Answered> parse_command_line(std::vector<std::string> arguments) {
+std::variant<Invocation, Answered> parse_command_line(std::vector<std::string> arguments,
+                                                      AddCommands add_commands) {
   Invocation invocation;
-  const std::unique_ptr<CLI::App> app = make_app(invocation);
+  const std::unique_ptr<CLI::App> app = make_app(invocation, add_commands);
   name_the_list(*app, arguments);
   std::ranges::reverse(arguments);  // CLI11 takes them last first
   const auto usage_error = [&app](const std::string& text) {
@@ -237,12 +215,41 @@ std::variant<Invocation, Answered> parse_command_line(std::vector<std::string> a
   return invocation;
 }
 
-std::string command_reference() {
+std::string command_reference(AddCommands add_commands) {
   Invocation invocation;
-  const std::unique_ptr<CLI::App> app = make_app(invocation);
+  const std::unique_ptr<CLI::App> app = make_app(invocation, add_commands);
   std::string page;
   append_reference(page, *app);
   return page;
+}
+
+bool report_warnings(Invocation& invocation, Printer& printer) {
+  for (const std::string& text : std::exchange(invocation.warnings, {})) printer.warning(text);
+  const Result<void> allowed = printer.check_strict();
+  if (!allowed) printer.problem(allowed.error().text);
+  return allowed.has_value();
+}
+
+Exit run(Invocation invocation, Printer& printer, RunOnPlant on_plant) {
+  if (invocation.strict) printer.set_strict(true);
+  if (!report_warnings(invocation, printer)) return Exit::kUsage;
+  if (invocation.offline) return invocation.offline(invocation, printer);
+  if (on_plant != nullptr) return on_plant(std::move(invocation), printer);
+  printer.problem("this program works only on files; to reach a plant, use the program cohort");
+  return Exit::kUsage;
+}
+
+int run_program(int argc, char** argv, AddCommands add_commands, RunOnPlant on_plant) {
+  const auto parsed =
+      parse_command_line(std::vector<std::string>(argv + 1, argv + argc), add_commands);
+  if (const auto* answered = std::get_if<Answered>(&parsed)) {
+    std::FILE* const to = answered->exit == Exit::kOk ? stdout : stderr;
+    if (answered->exit != Exit::kOk) std::fputs("cohort: ", to);
+    std::fputs(answered->text.c_str(), to);
+    return static_cast<int>(answered->exit);
+  }
+  Printer printer(stdout, stderr);
+  return static_cast<int>(run(std::get<Invocation>(parsed), printer, on_plant));
 }
 
 }  // namespace cohort::cli

@@ -11,6 +11,10 @@
 #include "platform/config/plant_file.h"
 #include "services/cli/context.h"
 
+namespace CLI {
+class App;
+}
+
 namespace cohort::cli {
 
 /// A condition under which an option has no effect; see option_rules.h.
@@ -69,14 +73,31 @@ struct Answered {
   std::string text;
 };
 
+/// A function that adds a program's commands to the parser. The chosen one fills the invocation.
+using AddCommands = void (*)(CLI::App& app, Invocation& invocation);
+/// Adds every command of `cohort`.
+void add_all_commands(CLI::App& app, Invocation& invocation);
+
 /// `arguments` without the program's name. --help, --version and mistakes are Answered.
-std::variant<Invocation, Answered> parse_command_line(std::vector<std::string> arguments);
+std::variant<Invocation, Answered> parse_command_line(std::vector<std::string> arguments,
+                                                      AddCommands add_commands = add_all_commands);
 
 /// Returns the help of every command as Markdown, for docs/reference/commands.md.
-std::string command_reference();
+std::string command_reference(AddCommands add_commands = add_all_commands);
 
-/// Runs it against a plant: chooses a site, connects, runs the command within its time.
+/// Prints and clears the pending warnings. Returns false if --strict forbids continuing.
+bool report_warnings(Invocation& invocation, Printer& printer);
+
+/// Chooses a site, connects, and runs the command within its time limit.
 /// Ensures: every failure is one line on standard error. Blocks: until the command has ended.
-Exit run(Invocation invocation, Printer& printer);
+Exit run_on_plant(Invocation invocation, Printer& printer);
+using RunOnPlant = decltype(&run_on_plant);
+
+/// Runs the command on its files, or else through `on_plant`. If that is null, refuses a command
+/// that needs a plant.
+Exit run(Invocation invocation, Printer& printer, RunOnPlant on_plant = run_on_plant);
+
+/// Parses the command line, calls run() and returns the exit code.
+int run_program(int argc, char** argv, AddCommands add_commands, RunOnPlant on_plant);
 
 }  // namespace cohort::cli

@@ -1,4 +1,7 @@
 /// news: what the services have posted.
+#include <algorithm>
+
+#include "platform/client/adapters/host.h"
 #include "platform/tools/described.h"
 #include "platform/tools/news.h"
 #include "services/cli/command.h"
@@ -39,7 +42,7 @@ task::Task<Exit> show_news(Context context, NewsOptions options) {
       });
   const auto enrolled = co_await subscription.enrol();
   if (!enrolled) co_return failed(context, enrolled.error(), false);
-  co_await context.host->until_stopped();
+  co_await context.host().until_stopped();
   co_return Exit::kOk;
 }
 
@@ -62,6 +65,16 @@ task::Task<Exit> show_subjects(Context context) {
 }
 
 }  // namespace
+
+void print_event(const Context& context, WallTime at, std::optional<std::uint64_t> number,
+                 std::string subject, const wire::Message& body) {
+  constexpr std::size_t kSubjectWidth = 24;
+  if (subject.size() < kSubjectWidth) subject.resize(kSubjectWidth, ' ');
+  std::string fields = text_of(services::news::for_people(body));
+  std::ranges::replace(fields, '\n', ' ');  // Lists and comments may have several lines.
+  context.line(moment_text(at) + "  " + (number ? text_of(*number) + "  " : "") +
+               harmless(subject + "  " + fields));
+}
 
 void add_news_command(CLI::App& app, Invocation& invocation) {
   const auto options = std::make_shared<NewsOptions>();

@@ -30,7 +30,7 @@ struct RecordOptions {
   std::int64_t last = 50;
   std::string file = {};
   Result<void> complete(Invocation&, const config::PlantFile& plant) {
-    const WallTime now = client::Loop::wall_now();
+    const WallTime now = wall_now();
     const auto begin = parse_past(from, now);
     if (!begin) return std::unexpected(begin.error());
     const auto end = parse_past(to, now, BareDate::kEndOfDay);

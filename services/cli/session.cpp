@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "platform/client/adapters/host.h"
 #include "platform/config/time_zone.h"
 #include "platform/config/workstations.h"
 #include "platform/task/timeout.h"
@@ -18,7 +19,9 @@
 #include "services/cli/shell_quote.h"
 #include "services/cli/words.h"
 #include "services/commands/plant_origin.h"
+#include "services/gate/service_call.h"
 #include "services/gate/session_file.h"
+#include "services/run_review/api.h"
 #include "services/scheduling/api.h"
 
 namespace cohort::cli {
@@ -30,6 +33,27 @@ struct Outcome {
   bool connected = false;
   std::string why_not;
   Exit exit = Exit::kUnreachable;
+};
+
+class HostConnection final : public PlantConnection {
+ public:
+  explicit HostConnection(client::Host& host) : host_(host) {}
+
+  client::Host& host() const override { return host_; }
+  client::Process& process() const override { return host_.process(); }
+  const config::PlantFile& plant() const override { return host_.plant(); }
+  task::Task<Result<wire::Message>> change_sensors(const Context& context, std::uint8_t entry,
+                                                   wire::Message change) const override {
+    return services::operators::command_service(process(), sensors::protocol::kGroup, entry,
+                                                std::move(change), context.person(),
+                                                tools::UpdateMode::kDurable);
+  }
+  task::Task<services::run_review::Lineage> find_lineage(std::string lot) const override {
+    return services::run_review::find_lineage(process(), std::move(lot));
+  }
+
+ private:
+  client::Host& host_;
 };
 
 constexpr Duration kUnservedPatience = millis(1500);
@@ -50,9 +74,8 @@ task::Task<void> load_origin(Context context, const Invocation* invocation) {
   const Duration timeout = invocation->calendar_use == CalendarUse::kOptional
                                ? std::min(kOptionalCalendarTimeout, timeout_of(*invocation) / 4)
                                : timeout_of(*invocation);
-  auto query = task::within(
-      context.host->scheduler(),
-      services::commands::ask_origin(context.process(), client::Loop::wall_now()), timeout);
+  auto query = task::within(context.host().scheduler(),
+                            services::commands::ask_origin(context.process(), wall_now()), timeout);
   const auto origin = co_await query;
   if (origin && *origin) calendar().set_origin(**origin);
 }
@@ -71,7 +94,7 @@ task::Task<Exit> run_in_time(Context context, const Invocation* invocation) {
     co_return exit;
   }
   task::Task<std::optional<Exit>> timed =
-      task::within(context.host->scheduler(), std::move(command), timeout_of(*invocation));
+      task::within(context.host().scheduler(), std::move(command), timeout_of(*invocation));
   const std::optional<Exit> exit = co_await timed;
   if (exit) co_return *exit;
   const std::string after = fmt::format("no reply within {} s", invocation->timeout_s);
@@ -89,7 +112,7 @@ task::Task<int> main_task(Context context, const Invocation* invocation, Outcome
       invocation->unserved && !config::is_workstation_bundle(context.plant());
   const Duration patience = allows_unserved ? kUnservedPatience : timeout_of(*invocation);
   task::Task<std::optional<Result<void>>> connecting =
-      task::within(context.host->scheduler(), context.process().connect(), patience);
+      task::within(context.host().scheduler(), context.process().connect(), patience);
   const std::optional<Result<void>> connected = co_await connecting;
   const bool unserved = !connected && allows_unserved;
   if (!unserved && (!connected || !*connected)) {
@@ -99,7 +122,7 @@ task::Task<int> main_task(Context context, const Invocation* invocation, Outcome
   }
   outcome->connected = true;
   if (unserved || !context.process().serving()) {
-    context.printer->problem("site " + context.host->site().name +
+    context.printer->problem("site " + context.host().site().name +
                              " is not serving (no quorum); its data may be out of date");
   }
   const Exit exit = co_await run_in_time(context, invocation);
@@ -122,7 +145,8 @@ Outcome try_site(const Invocation& invocation, Printer& printer, const config::P
     outcome.why_not = host.error().text;
     return outcome;
   }
-  const Context context{host->get(),     &printer,           invocation.json, invocation.dry_run,
+  const HostConnection connection(**host);
+  const Context context{&connection,     &printer,           invocation.json, invocation.dry_run,
                         invocation.seen, invocation.archive, invocation.yes};
   const int code = (*host)->run(main_task(context, &invocation, &outcome));
   if (code != 0 && outcome.connected) {
@@ -195,14 +219,6 @@ Result<std::vector<SiteId>> candidates(const Invocation& invocation,
   return sites;
 }
 
-/// Prints and clears the pending warnings. Returns false if --strict forbids continuing.
-bool report_warnings(Invocation& invocation, Printer& printer) {
-  for (const std::string& text : std::exchange(invocation.warnings, {})) printer.warning(text);
-  const Result<void> allowed = printer.check_strict();
-  if (!allowed) printer.problem(allowed.error().text);
-  return allowed.has_value();
-}
-
 /// An unknown zone is only a warning, because a display setting must not block urgent commands.
 void load_time_zone(const std::string& name, Invocation& invocation) {
   const auto loaded = services::catalog::Calendar::in_zone(name);
@@ -215,11 +231,6 @@ void load_time_zone(const std::string& name, Invocation& invocation) {
 
 }  // namespace
 
-void Context::line(std::string_view text) const {
-  if (!adds_utc_fields) return printer->line(text);
-  printer->line(calendar().with_utc_fields(text));
-}
-
 task::Task<Result<client::GroupView>> find_group(Context context, std::string name) {
   Result<client::GroupView> view = co_await context.process().look_up(name);
   if (view || view.error().code != Errc::kUnknownGroup) co_return view;
@@ -230,15 +241,18 @@ task::Task<Result<client::GroupView>> find_group(Context context, std::string na
 services::operators::Person Context::person() const {
   namespace operators = services::operators;
   const auto session = operators::read_session(operators::session_path(plant().plant.name));
-  if (session) return operators::Person(*session, client::Loop::wall_now).seeing(seen);
+  if (session) return operators::Person(*session, wall_now).seeing(seen);
   if (session.error().code != Errc::kIo) printer->problem(session.error().text);
   return operators::Person().seeing(seen);
 }
 
-Exit run(Invocation invocation, Printer& printer) {
-  if (invocation.strict) printer.set_strict(true);
-  if (!report_warnings(invocation, printer)) return Exit::kUsage;
-  if (invocation.offline) return invocation.offline(invocation, printer);
+Exit failed_at(const Context& context, std::string_view service, const Error& error, bool changes) {
+  if (error.code != Errc::kUnknownGroup) return failed(context, error, changes);
+  const Error named{error.code, services::operators::not_running(service)};
+  return failed(context, named, changes);
+}
+
+Exit run_on_plant(Invocation invocation, Printer& printer) {
   std::string time_zone;
   const auto plant =
       config::read_plant_file(invocation.config, config::time_zone_reader(time_zone));

@@ -29,7 +29,7 @@ struct ShiftOptions {
   shift::Request request = {};
 
   Result<void> complete(Invocation& invocation, const config::PlantFile& plant) {
-    const WallTime now = client::Loop::wall_now();
+    const WallTime now = wall_now();
     const auto start = parse_past(from, now);
     if (!start) return std::unexpected(start.error());
     const auto end = parse_past(to, now, BareDate::kEndOfDay);

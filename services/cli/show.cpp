@@ -1,11 +1,11 @@
 #include "services/cli/show.h"
 
-#include <algorithm>
-
-#include "services/gate/question.h"
-#include "services/news/api.h"
-
 namespace cohort::cli {
+
+void Context::line(std::string_view text) const {
+  if (!adds_utc_fields) return printer->line(text);
+  printer->line(calendar().with_utc_fields(text));
+}
 
 Exit failed(const Context& context, const Error& error, bool changes) {
   const Exit exit = exit_of(error.code, changes);
@@ -22,12 +22,6 @@ Exit failed(const Context& context, const Error& error, bool changes) {
   return exit;
 }
 
-Exit failed_at(const Context& context, std::string_view service, const Error& error, bool changes) {
-  if (error.code != Errc::kUnknownGroup) return failed(context, error, changes);
-  const Error named{error.code, services::operators::not_running(service)};
-  return failed(context, named, changes);
-}
-
 Exit foreseen(const Context& context, const std::string& consequence, const std::string& seen) {
   wire::Message answer;
   answer.set("consequence", consequence).set("seen", seen);
@@ -37,16 +31,6 @@ Exit foreseen(const Context& context, const std::string& consequence, const std:
     context.line(
         harmless("to apply only if the state is unchanged, add: --expect \"" + seen + "\""));
   });
-}
-
-void print_event(const Context& context, WallTime at, std::optional<std::uint64_t> number,
-                 std::string subject, const wire::Message& body) {
-  constexpr std::size_t kSubjectWidth = 24;
-  if (subject.size() < kSubjectWidth) subject.resize(kSubjectWidth, ' ');
-  std::string fields = text_of(services::news::for_people(body));
-  std::ranges::replace(fields, '\n', ' ');  // Lists and comments may have several lines.
-  context.line(moment_text(at) + "  " + (number ? text_of(*number) + "  " : "") +
-               harmless(subject + "  " + fields));
 }
 
 std::string expiry_notice(std::string_view what, WallTime horizon) {

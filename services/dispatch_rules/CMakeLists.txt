@@ -10,5 +10,5 @@ cohort_add_library(dispatch_rules LAYER services
 cohort_add_library(plant_fab LAYER services
   SOURCES plant_fab.cpp plant_fab.h plant_setups.cpp plant_setups.h plant_route_rules.cpp plant_route_rules.h
     plant_omissions.cpp plant_omissions.h plant_transfers.cpp plant_transfers.h transfer_times.cpp transfer_times.h
-  DEPS base dispatch_rules stations
+  DEPS base dispatch_rules plant_model
   EXTERNAL fmt::fmt)

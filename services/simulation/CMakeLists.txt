@@ -1,9 +1,9 @@
 # Queues and dispatch decisions of a simulated fab.
-cohort_add_library(dispatcher LAYER services
+cohort_add_library(dispatcher LAYER services HOT
   SOURCES dispatcher/batch_decisions.cpp dispatcher/changeovers.cpp dispatcher/changeovers.h dispatcher/dispatcher.cpp dispatcher/dispatcher.h dispatcher/dispatcher_days.cpp dispatcher/dispatcher_order.cpp dispatcher/plant_constraints.h dispatcher/tool_views.h
   DEPS base dispatch_rules)
 
-cohort_add_library(simulation LAYER services
+cohort_add_library(simulation LAYER services HOT
   SOURCES crews.h cycle_time_histogram.cpp cycle_time_histogram.h draws.h engine.cpp engine.h engine_downtime.cpp engine_result.cpp engine_script.cpp plant_script.h engine_setup.cpp event_queue.h fab_lots.cpp fab_lots.h lot_ledger.h release_streams.h result.h step_plan.cpp step_plan.h summary.cpp summary.h tool_activity.h
   DEPS base dispatch_rules dispatcher
   EXTERNAL fmt::fmt)

@@ -18,7 +18,7 @@
 #include "stations/model/equipment_tables.h"
 #include "stations/model/limits.h"
 #include "stations/model/policy_names.h"
-#include "stations/station_words.h"
+#include "stations/model/ports.h"
 
 namespace cohort::stations {
 namespace {

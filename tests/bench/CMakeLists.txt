@@ -38,17 +38,14 @@ cohort_add_executable(cohort-agreement-bench LAYER bench COLD SOURCES agreement_
 add_executable(cohort-console-bench console_bench.cpp)
 target_include_directories(cohort-console-bench PRIVATE ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(cohort-console-bench PRIVATE cohort_console_bridge cohort_console_pages cohort_console_models
-  Qt6::Widgets Qt6::Test cohort_options cohort_test_options)
-target_compile_definitions(cohort-console-bench PRIVATE DEMO_FILE="${PROJECT_SOURCE_DIR}/console/demo/three-sites.jsonl")
+  Qt6::Widgets Qt6::Test cohort_test_paths cohort_options cohort_test_options)
 cohort_use_precompiled(cohort-console-bench window_test)
 
 # Runs the example's plant with the fixture of tst_twenty_questions.
 add_executable(cohort-twenty-bench twenty_bench.cpp ../lab/examples/example_plant.cpp ../lab/examples/rate.cpp ../lab/examples/rate.h
   ../lab/process_plant.cpp)
 target_include_directories(cohort-twenty-bench PRIVATE ${PROJECT_SOURCE_DIR}/tests ${PROJECT_BINARY_DIR}/include/examples)
-target_link_libraries(cohort-twenty-bench PRIVATE cohort_client_adapters cohort_tools fmt::fmt Qt6::Test cohort_options)
-target_compile_definitions(cohort-twenty-bench PRIVATE COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
-  COHORT_PROGRAMS="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+target_link_libraries(cohort-twenty-bench PRIVATE cohort_client_adapters cohort_tools fmt::fmt Qt6::Test cohort_test_paths cohort_options)
 add_dependencies(cohort-twenty-bench twenty-5 cohortd cohort cohort-remote-execution)
 
 find_library(COHORT_CPG_LIBRARY cpg)
@@ -71,7 +68,9 @@ set_tests_properties(bench_agreement_delayed PROPERTIES PASS_REGULAR_EXPRESSION 
 add_test(NAME bench_trace COMMAND cohort-trace-bench ${CMAKE_CURRENT_BINARY_DIR} --lots 160)
 add_test(NAME large_plant_audit COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/live/test_live_audit.py)
 set_tests_properties(large_plant_audit bench_core bench_scale bench_secs bench_dispatch bench_agreement bench_agreement_delayed bench_trace
-  PROPERTIES LABELS bench TIMEOUT 120)
+  PROPERTIES TIMEOUT 120)
+cohort_move_to_second_tier(bench large_plant_audit bench_core bench_scale bench_secs bench_dispatch bench_agreement bench_agreement_delayed
+  bench_trace)
 if(NOT COHORT_SANITIZE)
   add_test(NAME large_plant COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/large-plant --programs ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}
     --factor 3600 --kill-every 3 --kill-stations --idle-seconds 0.5)

@@ -26,6 +26,7 @@
 #include "console/pages/style/theme.h"
 #include "console/window_fixture.h"
 #include "console/workloads.h"
+#include "program/paths.h"
 
 using namespace cohort::console;
 using namespace cohort::console::fixture;
@@ -236,8 +237,9 @@ void measureSeeks(RecordedSource& source, MainWindow& window) {
 
 void measureRecording() {
   releaseLargeBlocksOnFree();
-  QFile file(QStringLiteral(DEMO_FILE));
-  if (!file.open(QIODevice::ReadOnly)) qFatal("cannot read %s", DEMO_FILE);
+  QFile file(QString::fromUtf8(cohort::tests::source_path("console/demo/three-sites.jsonl")));
+  if (!file.open(QIODevice::ReadOnly))
+    qFatal("cannot read %s", cohort::tests::source_path("console/demo/three-sites.jsonl"));
   QString error;
   const int events = qEnvironmentVariableIntValue("COHORT_EVENTS");
   auto recording =

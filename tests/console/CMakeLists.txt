@@ -2,16 +2,12 @@ cohort_add_test(tst_console_fold LABEL console SOURCES tst_console_fold.cpp
   DEPS console_models EXTERNAL Qt6::Core)
 cohort_add_test(tst_console_models LABEL console SOURCES tst_console_models.cpp
   DEPS console_models EXTERNAL Qt6::Core)
-cohort_add_test(tst_console_incidents LABEL console ALONE SOURCES tst_console_incidents.cpp
+cohort_add_test(tst_console_incidents LABEL console SOURCES tst_console_incidents.cpp
   DEPS console_bridge console_models)
-target_compile_definitions(tst_console_incidents PRIVATE COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
-cohort_add_test(tst_console_words LABEL console ALONE SOURCES tst_console_words.cpp
+cohort_add_test(tst_console_words LABEL console SOURCES tst_console_words.cpp
   DEPS console_bridge console_models)
-target_compile_definitions(tst_console_words PRIVATE COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 cohort_add_test(tst_console_incidents_page LABEL console GUI SOURCES tst_console_incidents_page.cpp
   DEPS console_bridge console_pages console_models)
-target_compile_definitions(tst_console_incidents_page PRIVATE
-  DEMO_FILE="${PROJECT_SOURCE_DIR}/console/demo/three-sites.jsonl")
 cohort_add_test(tst_console_timeline LABEL console SOURCES tst_console_timeline.cpp
   DEPS console_bridge console_models EXTERNAL Qt6::Core)
 cohort_add_test(tst_console_bridge LABEL console SOURCES tst_console_bridge.cpp
@@ -38,8 +34,6 @@ cohort_add_test(tst_console_shift LABEL console GUI SOURCES tst_console_shift.cp
   DEPS console_pages console_models shift)
 cohort_add_test(tst_console_clicks LABEL console GUI SOURCES tst_console_clicks.cpp
   DEPS console_pages console_models)
-target_compile_definitions(tst_console_clicks PRIVATE
-  DEMO_FILE="${PROJECT_SOURCE_DIR}/console/demo/three-sites.jsonl")
 cohort_add_test(tst_console_history LABEL console GUI SOURCES tst_console_history.cpp
   DEPS console_bridge console_pages console_models)
 cohort_add_test(tst_console_charts LABEL console GUI SOURCES tst_console_charts.cpp window_fixture.h
@@ -52,32 +46,27 @@ cohort_add_test(tst_console_what_if LABEL console SOURCES tst_console_what_if.cp
   DEPS console_bridge console_models mini_fab planning dispatch stations)
 cohort_add_test(tst_console_room LABEL console GUI SOURCES tst_console_room.cpp
   DEPS console_bridge console_pages console_models)
-target_compile_definitions(tst_console_room PRIVATE
-  BUSY_BAY_FILE="${CMAKE_CURRENT_SOURCE_DIR}/busy-bay.jsonl.z")
 cohort_add_test(tst_console_wide LABEL console GUI SOURCES tst_console_wide.cpp
   DEPS console_pages console_models)
 cohort_add_test(tst_console_quiet LABEL console GUI SOURCES tst_console_quiet.cpp
   DEPS console_pages console_models)
 cohort_add_test(tst_console_time LABEL console GUI SOURCES tst_console_time.cpp
   DEPS console_bridge console_pages console_models)
-target_compile_definitions(tst_console_time PRIVATE
-  DEMO_FILE="${PROJECT_SOURCE_DIR}/console/demo/three-sites.jsonl")
-cohort_add_test(tst_console_tour LABEL console GUI ALONE TIMEOUT 300 SOURCES tst_console_tour.cpp
+cohort_add_test(tst_console_tour LABEL console GUI TIMEOUT 300 SOURCES tst_console_tour.cpp
   DEPS console_app)
-target_compile_definitions(tst_console_tour PRIVATE
-  DEMO_FILE="${PROJECT_SOURCE_DIR}/console/demo/three-sites.jsonl")
 cohort_add_test(tst_console_record LABEL console SOURCES tst_console_record.cpp
   DEPS console_bridge mini_fab recorder_service news_service station_service store core client tools stations
     EXTERNAL fmt::fmt)
 cohort_add_test(tst_record_export LABEL console SOURCES tst_record_export.cpp
   DEPS base config wire console_models services_protocols record cli EXTERNAL Qt6::Core)
-cohort_add_test(tst_console_operate LABEL console GUI ALONE SOURCES tst_console_operate.cpp operator_hands.h
+cohort_add_test(tst_console_operate LABEL console GUI SOURCES tst_console_operate.cpp operator_hands.h
   DEPS console_pages console_models)
-cohort_add_test(tst_console_equipment LABEL console GUI ALONE SOURCES tst_console_equipment.cpp
+cohort_add_test(tst_console_equipment LABEL console GUI SOURCES tst_console_equipment.cpp
   DEPS console_pages console_models)
-cohort_add_test(tst_same_figures LABEL console ALONE SOURCES tst_same_figures.cpp
+cohort_add_test(tst_same_figures LABEL console SOURCES tst_same_figures.cpp
   DEPS console_bridge console_models mini_fab shift record scheduling dispatch stations wire base EXTERNAL fmt::fmt)
 cohort_add_test(tst_console_logs LABEL console GUI SOURCES tst_console_logs.cpp
   DEPS console_bridge console_pages console_models sensors_sqlite)
-cohort_add_test(tst_console_batches LABEL console GUI ALONE SOURCES tst_console_batches.cpp
+cohort_add_test(tst_console_batches LABEL console GUI SOURCES tst_console_batches.cpp
   DEPS catalog console_pages console_models)
+cohort_move_to_second_tier(slow tst_console_tour)

@@ -12,6 +12,7 @@
 #include "console/pages/common/data_table.h"
 #include "console/pages/style/theme.h"
 #include "console/window_fixture.h"
+#include "program/paths.h"
 
 using namespace cohort::console;
 using namespace cohort::console::fixture;
@@ -59,7 +60,7 @@ class TstConsoleClicks : public QObject {
  private slots:
   void initTestCase() {
     applyTheme(*qApp, false);
-    QFile file(QStringLiteral(DEMO_FILE));
+    QFile file(QString::fromUtf8(cohort::tests::source_path("console/demo/three-sites.jsonl")));
     QVERIFY(file.open(QIODevice::ReadOnly));
     QString wrong;
     recorded_ = parseRecording(file.readAll(), wrong);

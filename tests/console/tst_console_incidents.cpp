@@ -16,6 +16,7 @@
 #include "console/models/incidents/incident_timeline.h"
 #include "console/models/shell/screen_notes.h"
 #include "console/plant_fixture.h"
+#include "program/paths.h"
 #include "services/alarms/api.h"
 #include "services/news/api.h"
 
@@ -70,7 +71,7 @@ PlantAlarm gammaLost() {
 }
 
 QString contents(const char* path) {
-  QFile file(QStringLiteral(COHORT_SOURCE_DIR "/") + QLatin1String(path));
+  QFile file(QString::fromUtf8(cohort::tests::source_path(path)));
   return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
 }
 

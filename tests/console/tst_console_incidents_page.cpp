@@ -23,6 +23,7 @@
 #include "console/pages/style/theme.h"
 #include "console/window_fixture.h"
 #include "console/workloads.h"
+#include "program/paths.h"
 
 using namespace cohort::console;
 using namespace cohort::console::fixture;
@@ -438,7 +439,7 @@ class TstConsoleIncidentsPage : public QObject {
   }
 
   void hostsHaveNames_onEveryScreen() {
-    QFile file(QStringLiteral(DEMO_FILE));
+    QFile file(QString::fromUtf8(cohort::tests::source_path("console/demo/three-sites.jsonl")));
     QVERIFY(file.open(QIODevice::ReadOnly));
     QString wrong;
     RecordedSource source(parseRecording(file.readAll(), wrong));

@@ -25,6 +25,7 @@
 #include "console/pages/incidents/incidents_page.h"
 #include "console/pages/style/theme.h"
 #include "console/window_fixture.h"
+#include "program/paths.h"
 
 using namespace cohort::console;
 using namespace cohort::console::fixture;
@@ -37,7 +38,7 @@ constexpr double kMaxBlankShare = 0.45;
 constexpr std::array kMeasured = {"overview", "incidents", "earlier", "groups", "lots", "history"};
 
 QList<PlantEvent> busyBay() {
-  QFile file(QStringLiteral(BUSY_BAY_FILE));
+  QFile file(QString::fromUtf8(cohort::tests::source_path("tests/console/busy-bay.jsonl.z")));
   if (!file.open(QIODevice::ReadOnly)) return {};
   QString wrong;
   return parseRecording(qUncompress(file.readAll()), wrong);

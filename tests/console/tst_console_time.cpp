@@ -20,6 +20,7 @@
 #include "console/pages/timeline/past_frame.h"
 #include "console/pages/timeline/timeline_controller.h"
 #include "console/window_fixture.h"
+#include "program/paths.h"
 
 using namespace cohort::console;
 using namespace cohort::console::fixture;
@@ -192,7 +193,7 @@ class TstConsoleTime : public QObject {
   }
 
   void everyTimeCell_opensPastState() {
-    QFile file(QStringLiteral(DEMO_FILE));
+    QFile file(QString::fromUtf8(cohort::tests::source_path("console/demo/three-sites.jsonl")));
     QVERIFY(file.open(QIODevice::ReadOnly));
     QString wrong;
     RecordedSource source(parseRecording(file.readAll(), wrong));
@@ -255,7 +256,7 @@ class TstConsoleTime : public QObject {
   }
 
   void longRecording_isUsableWhileLoading_andSeekable() {
-    QFile file(QStringLiteral(DEMO_FILE));
+    QFile file(QString::fromUtf8(cohort::tests::source_path("console/demo/three-sites.jsonl")));
     QVERIFY(file.open(QIODevice::ReadOnly));
     QString wrong;
     auto recording = std::make_unique<LongRecording>(parseRecording(file.readAll(), wrong), 10'000);

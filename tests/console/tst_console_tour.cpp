@@ -17,6 +17,7 @@
 #include "console/pages/shell/main_window.h"
 #include "console/pages/shell/preferences.h"
 #include "console/pages/style/theme.h"
+#include "program/paths.h"
 
 using namespace cohort::console;
 
@@ -42,7 +43,9 @@ class TstConsoleTour : public QObject {
  private slots:
   void initTestCase() {
     QString wrong;
-    events_ = parseRecording(contents(QStringLiteral(DEMO_FILE)), wrong);
+    events_ = parseRecording(
+        contents(QString::fromUtf8(cohort::tests::source_path("console/demo/three-sites.jsonl"))),
+        wrong);
     QCOMPARE(wrong, QString());
   }
 

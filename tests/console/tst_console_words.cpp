@@ -9,6 +9,7 @@
 #include "console/models/news/news_text.h"
 #include "console/models/state/host_names.h"
 #include "console/plant_fixture.h"
+#include "program/paths.h"
 #include "services/news/api.h"
 
 using namespace cohort::console;
@@ -193,7 +194,7 @@ QStringList subjectsOfTheProduct() {
       QStringLiteral("constexpr const char\\* k\\w+ =\\s*\"([a-z]+\\.[a-z-]+)\""));
   QStringList subjects;
   for (const char* folder : {"services", "sensors", "platform/tools"}) {
-    QDirIterator files(QStringLiteral(COHORT_SOURCE_DIR "/") + QLatin1String(folder),
+    QDirIterator files(QString::fromUtf8(cohort::tests::source_path(folder)),
                        {QStringLiteral("*.h")}, QDir::Files, QDirIterator::Subdirectories);
     while (files.hasNext()) {
       QFile file(files.next());

@@ -1,12 +1,11 @@
 # The harness for tests that run a plant of real processes.
 add_library(cohort_lab_plant STATIC process_plant.cpp process_plant.h service_plant.cpp service_plant.h site_tables.h)
 target_include_directories(cohort_lab_plant PUBLIC ${PROJECT_SOURCE_DIR}/tests)
-target_link_libraries(cohort_lab_plant PUBLIC Qt6::Core PRIVATE Qt6::Test cohort_base fmt::fmt cohort_options cohort_test_options)
+target_link_libraries(cohort_lab_plant PUBLIC Qt6::Core PRIVATE Qt6::Test cohort_test_paths cohort_base fmt::fmt cohort_options cohort_test_options)
 cohort_use_precompiled(cohort_lab_plant test)
-target_compile_definitions(cohort_lab_plant PRIVATE COHORT_PROGRAMS="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 
 # Real processes, real clocks: what only those can show.
-cohort_add_test(tst_three_sites LABEL lab ALONE SOURCES tst_three_sites.cpp
+cohort_add_test(tst_three_sites LABEL lab SOURCES tst_three_sites.cpp
   DEPS base lab_plant config task client client_adapters TIMEOUT 180)
 add_dependencies(tst_three_sites cohortd cohort)
 cohort_add_test(tst_station_link LABEL lab SOURCES tst_station_link.cpp
@@ -16,21 +15,15 @@ cohort_add_test(tst_tool_client LABEL lab SOURCES tst_tool_client.cpp
   EXTERNAL Boost::headers TIMEOUT 120)
 cohort_add_test(tst_scripted_tool LABEL lab SOURCES tst_scripted_tool.cpp
   DEPS base net secs hsms hsms_adapters stations stations_adapters EXTERNAL Boost::headers TIMEOUT 120)
-cohort_add_test(tst_transfer_equipment LABEL lab ALONE SOURCES tst_transfer_equipment.cpp
+cohort_add_test(tst_transfer_equipment LABEL lab SOURCES tst_transfer_equipment.cpp
   DEPS base net stations stations_adapters gem secs EXTERNAL Boost::headers TIMEOUT 240)
-target_compile_definitions(tst_transfer_equipment PRIVATE COHORT_STATION="$<TARGET_FILE:cohort-station>")
 add_dependencies(tst_transfer_equipment cohort-station)
 
-cohort_add_test(tst_tool_command LABEL lab ALONE SOURCES tst_tool_command.cpp
+cohort_add_test(tst_tool_command LABEL lab SOURCES tst_tool_command.cpp
   DEPS base net secs hsms hsms_adapters EXTERNAL Boost::headers TIMEOUT 240)
-target_compile_definitions(tst_tool_command PRIVATE COHORT="$<TARGET_FILE:cohort>"
-  COHORT_SECS="$<TARGET_FILE:cohort-secs>" COHORT_STATION="$<TARGET_FILE:cohort-station>"
-  COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 add_dependencies(tst_tool_command cohort cohort-secs cohort-station)
 
-cohort_add_test(tst_simulate_command LABEL lab ALONE SOURCES tst_simulate_command.cpp TIMEOUT 240)
-target_compile_definitions(tst_simulate_command PRIVATE COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
-  COHORT_PROGRAMS="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+cohort_add_test(tst_simulate_command LABEL lab SOURCES tst_simulate_command.cpp TIMEOUT 240)
 add_dependencies(tst_simulate_command cohort cohort-plan)
 
 # Plants in network namespaces of their own, and what breaks them (docs/testing.md).
@@ -62,19 +55,19 @@ target_link_libraries(cohort-lab PRIVATE nlohmann_json::nlohmann_json Threads::T
 add_dependencies(cohort-lab cohortd cohort-sim cohort-fault-proxy cohort-lab-client
   cohort-false-clock)
 add_test(NAME lab_faults COMMAND cohort-lab --directory ${PROJECT_BINARY_DIR}/lab)
-set_tests_properties(lab_faults PROPERTIES LABELS "lab;faults" TIMEOUT 1200 PROCESSORS 2 RUN_SERIAL ON)
-cohort_add_test(tst_large_state LABEL lab ALONE SOURCES tst_large_state.cpp
+set_tests_properties(lab_faults PROPERTIES TIMEOUT 1200 PROCESSORS 2 RUN_SERIAL ON)
+cohort_move_to_second_tier(faults lab_faults)
+cohort_add_test(tst_large_state LABEL lab SOURCES tst_large_state.cpp
   DEPS base lab_plant config task wire client client_adapters tools TIMEOUT 180)
 add_dependencies(tst_large_state cohortd)
 cohort_add_test(tst_embedded_site LABEL lab SOURCES tst_embedded_site.cpp
   DEPS base config log task wire net client client_adapters daemon TIMEOUT 120)
 
 # The examples, each step on a plant of its own.
-cohort_add_test(tst_twenty_questions LABEL examples ALONE SOURCES tst_twenty_questions.cpp
+cohort_add_test(tst_twenty_questions LABEL examples SOURCES tst_twenty_questions.cpp
   examples/example_plant.cpp examples/example_plant.h
   DEPS base lab_plant config task client client_adapters tools TIMEOUT 400)
-target_include_directories(tst_twenty_questions PRIVATE ${PROJECT_BINARY_DIR}/include/examples)
-target_compile_definitions(tst_twenty_questions PRIVATE COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+target_include_directories(tests-lab PRIVATE ${PROJECT_BINARY_DIR}/include/examples)
 set(example_programs)
 foreach(step RANGE 1 7)
   list(APPEND example_programs twenty-${step} ask-${step})
@@ -82,46 +75,41 @@ endforeach()
 add_dependencies(tst_twenty_questions ${example_programs} cohortd cohort cohort-remote-execution cohort-sim)
 
 # The guide's lessons, as a reader runs them.
-cohort_add_test(tst_guide LABEL examples ALONE SOURCES tst_guide.cpp TIMEOUT 200)
-target_compile_definitions(tst_guide PRIVATE COHORT_BUILD="${PROJECT_BINARY_DIR}"
-  COHORT_GUIDE="${PROJECT_SOURCE_DIR}/platform/examples/guide/run")
+cohort_add_test(tst_guide LABEL examples SOURCES tst_guide.cpp TIMEOUT 200)
 add_dependencies(tst_guide cohortd guide-first_group guide-request_and_reply guide-replicated_data
   guide-takeover guide-state_transfer guide-recovery)
+cohort_move_to_second_tier(tutorial tst_twenty_questions tst_guide)
 
 # The sensor store's members and their files.
-cohort_add_test(tst_sensor_members LABEL lab ALONE SOURCES tst_sensor_members.cpp DEPS base lab_plant
+cohort_add_test(tst_sensor_members LABEL lab SOURCES tst_sensor_members.cpp DEPS base lab_plant
   EXTERNAL fmt::fmt Boost::headers Qt6::Network nlohmann_json::nlohmann_json TIMEOUT 300)
 add_dependencies(tst_sensor_members cohortd cohort cohort-news cohort-sensors cohort-station)
 
 # The gateways and their peers.
-cohort_add_test(tst_gateways LABEL lab ALONE SOURCES gateways/tst_gateways.cpp DEPS base lab_plant
+cohort_add_test(tst_gateways LABEL lab SOURCES gateways/tst_gateways.cpp DEPS base lab_plant
   EXTERNAL fmt::fmt Boost::headers Qt6::Network nlohmann_json::nlohmann_json PkgConfig::modbus PkgConfig::mosquitto TIMEOUT 300)
-target_compile_definitions(tst_gateways PRIVATE COHORT_ACCOUNTS="${PROJECT_SOURCE_DIR}/deploy/accounts")
 add_dependencies(tst_gateways cohortd cohort cohort-news cohort-scheduling cohort-alarms
   cohort-mes-gateway cohort-mqtt-gateway cohort-alarm-notification cohort-sensors cohort-history-forwarding)
 
 # Its hosts make runs of a simulation.
-cohort_add_test(tst_simulation_hosts LABEL lab ALONE SOURCES gateways/tst_simulation_hosts.cpp DEPS base lab_plant
+cohort_add_test(tst_simulation_hosts LABEL lab SOURCES gateways/tst_simulation_hosts.cpp DEPS base lab_plant
   EXTERNAL fmt::fmt TIMEOUT 300)
-target_compile_definitions(tst_simulation_hosts PRIVATE
-  COHORT_PROGRAMS="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 add_dependencies(tst_simulation_hosts cohortd cohort cohort-remote-execution)
 # Other hosts compute at the lowest priority, so the test is slow beside others.
 set_tests_properties(tst_simulation_hosts PROPERTIES RUN_SERIAL ON)
 
 # A device that several processes could read.
-cohort_add_test(tst_modbus_takeover LABEL lab ALONE SOURCES gateways/tst_modbus_takeover.cpp DEPS base lab_plant
+cohort_add_test(tst_modbus_takeover LABEL lab SOURCES gateways/tst_modbus_takeover.cpp DEPS base lab_plant
   EXTERNAL fmt::fmt PkgConfig::modbus Threads::Threads TIMEOUT 200)
 add_dependencies(tst_modbus_takeover cohortd cohort cohort-news cohort-scheduling cohort-alarms cohort-sensors)
 
 # The console on a plant with users.
-cohort_add_test(tst_console_live LABEL lab ALONE SOURCES console/tst_console_live.cpp
+cohort_add_test(tst_console_live LABEL lab SOURCES console/tst_console_live.cpp
   DEPS base catalog config console_bridge console_models lab_plant TIMEOUT 200)
 add_dependencies(tst_console_live cohortd cohort cohort-news cohort-scheduling cohort-alarms cohort-operators)
 # Its window on the demo's plant, which kills the console's site.
 cohort_add_test(tst_console_past LABEL lab GUI SOURCES console/tst_console_past.cpp
   DEPS config console_bridge console_pages console_models TIMEOUT 400)
-target_compile_definitions(tst_console_past PRIVATE PROJECT="${PROJECT_SOURCE_DIR}")
 # Its window under clicks and keys, while hosts and services fail.
 add_library(cohort_lab_desk STATIC console/comparison.cpp console/comparison.h console/console_driver.cpp
   console/console_driver.h console/live_console.h console/live_plant.cpp console/live_plant.h ../drills/own_network.cpp)
@@ -145,26 +133,21 @@ cohort_add_test(tst_forwarding LABEL lab SOURCES forwarding/servers.cpp forwardi
   DEPS base net sensors sensors_sqlite forward forwarder postgres_archive sinks http_server
   EXTERNAL fmt::fmt Boost::headers Qt6::Network nlohmann_json::nlohmann_json TIMEOUT 300)
 # The plant's clock, its programs and its pages.
-cohort_add_test(tst_plant_clock LABEL lab ALONE SOURCES tst_plant_clock.cpp
+cohort_add_test(tst_plant_clock LABEL lab SOURCES tst_plant_clock.cpp
   DEPS base lab_plant clock clock_adapters EXTERNAL Boost::headers TIMEOUT 400)
-target_compile_definitions(tst_plant_clock PRIVATE FALSE_CLOCK="$<TARGET_FILE:cohort-false-clock>"
-  FETCH_CHRONY="${CMAKE_CURRENT_SOURCE_DIR}/fetch_chrony" CHRONY_FOLDER="${PROJECT_BINARY_DIR}/chrony")
 add_dependencies(tst_plant_clock cohortd cohort cohort-clock cohort-false-clock)
 # A plant with a transfer controller and a stocker.
-cohort_add_test(tst_transfer_plant LABEL lab ALONE SOURCES gateways/tst_transfer_plant.cpp DEPS base lab_plant stations deploy_driver
+cohort_add_test(tst_transfer_plant LABEL lab SOURCES gateways/tst_transfer_plant.cpp DEPS base lab_plant stations deploy_driver
   EXTERNAL fmt::fmt Boost::headers nlohmann_json::nlohmann_json TIMEOUT 300)
-target_compile_definitions(tst_transfer_plant PRIVATE
-  COHORT_PROGRAMS="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 add_dependencies(tst_transfer_plant cohortd cohort cohort-news cohort-scheduling cohort-alarms
   cohort-processing cohort-transport cohort-station cohort-secs)
 
 # Remote clients.
-cohort_add_test(tst_workstations LABEL lab ALONE SOURCES workstations/tst_workstations.cpp
+cohort_add_test(tst_workstations LABEL lab SOURCES workstations/tst_workstations.cpp
   DEPS base config net client client_adapters tools services_protocols workstation_relay lab_plant EXTERNAL fmt::fmt Boost::headers TIMEOUT 200)
 cohort_add_test(tst_console_remote LABEL lab GUI SOURCES workstations/tst_console_remote.cpp
   DEPS config console_bridge console_pages console_models lab_desk lab_plant EXTERNAL fmt::fmt TIMEOUT 200)
 foreach(test tst_workstations tst_console_remote)
-  target_compile_definitions(${test} PRIVATE COHORT_CERTIFICATES="${PROJECT_SOURCE_DIR}/deploy/certificates")
   add_dependencies(${test} cohortd cohort cohort-news cohort-scheduling cohort-alarms cohort-operators cohort-recorder cohort-workstation-gateway)
 endforeach()
 
@@ -175,7 +158,7 @@ set_tests_properties(demo_arguments demo_run PROPERTIES LABELS lab TIMEOUT 400
   ENVIRONMENT COHORT_PROGRAMS=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 
 # The Operate screen on a manual line.
-cohort_add_test(tst_console_operator LABEL lab GUI ALONE SOURCES console/tst_console_operator.cpp
+cohort_add_test(tst_console_operator LABEL lab GUI SOURCES console/tst_console_operator.cpp
   DEPS config console_bridge console_pages console_models lab_plant TIMEOUT 300)
 add_dependencies(tst_console_operator cohortd cohort cohort-news cohort-scheduling cohort-alarms cohort-operators)
 
@@ -184,8 +167,8 @@ add_test(NAME pilot_line COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_pilot_line.py 
 set_tests_properties(pilot_line PROPERTIES LABELS lab TIMEOUT 400)
 
 # Twelve everyday jobs on a remote console.
-cohort_add_test(tst_console_workplace LABEL lab GUI ALONE SOURCES workstations/tst_console_workplace.cpp
+cohort_add_test(tst_console_workplace LABEL lab GUI SOURCES workstations/tst_console_workplace.cpp
   DEPS config console_bridge console_pages console_models lab_desk lab_plant EXTERNAL fmt::fmt TIMEOUT 400)
-target_compile_definitions(tst_console_workplace PRIVATE COHORT_CERTIFICATES="${PROJECT_SOURCE_DIR}/deploy/certificates")
 add_dependencies(tst_console_workplace cohortd cohort cohort-news cohort-scheduling cohort-alarms cohort-operators cohort-recorder
   cohort-sensors cohort-charts cohort-workstation-gateway)
+cohort_move_to_second_tier(slow tst_console_past tst_plant_clock)

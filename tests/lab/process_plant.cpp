@@ -8,11 +8,12 @@
 
 #include "lab/free_port.h"
 #include "lab/site_tables.h"
+#include "program/paths.h"
 
 namespace cohort::lab {
 
 QString program_path(const std::string& program) {
-  return QString::fromStdString(COHORT_PROGRAMS "/" + program);
+  return QString::fromStdString(tests::build_path("bin/" + program));
 }
 
 TestProcess::TestProcess() {

@@ -3,6 +3,8 @@
 #include <QProcess>
 #include <QtTest>
 
+#include "program/paths.h"
+
 class TstGuide : public QObject {
   Q_OBJECT
  private slots:
@@ -24,7 +26,8 @@ class TstGuide : public QObject {
     QFETCH(QStringList, lines);
     QProcess run;
     run.setProcessChannelMode(QProcess::ForwardedErrorChannel);
-    run.start(COHORT_GUIDE, {"--built", COHORT_BUILD, QTest::currentDataTag()});
+    run.start(cohort::tests::source_path("platform/examples/guide/run"),
+              {"--built", cohort::tests::build_path(), QTest::currentDataTag()});
     QVERIFY2(run.waitForFinished(60'000), "the lesson comes to its end");
     const QString output = run.readAllStandardOutput();
     for (const QString& line : lines) {

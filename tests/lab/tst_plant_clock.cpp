@@ -12,6 +12,7 @@
 
 #include "lab/free_port.h"
 #include "lab/process_plant.h"
+#include "program/paths.h"
 #include "sensors/clock/adapters/clock_page.h"
 #include "sensors/clock/adapters/host_clock.h"
 
@@ -29,7 +30,7 @@ QProcessEnvironment shifted_clock(int wall_off_s, const std::string& folder) {
   if (wall_off_s != 0) {
     const std::string offset = folder + "/offset" + std::to_string(wall_off_s);
     std::ofstream(offset) << wall_off_s;
-    environment.insert("LD_PRELOAD", FALSE_CLOCK);
+    environment.insert("LD_PRELOAD", tests::build_path("bin/libcohort-false-clock.so"));
     environment.insert("COHORT_FALSE_CLOCK", QString::fromStdString(offset));
   }
   return environment;
@@ -197,7 +198,7 @@ class TstPlantClock : public QObject {
   void timeServers_areFollowed_theOneThatLiesIsNamed_andSilenceIsTold() {
     QProcess fetch;
     fetch.setProcessChannelMode(QProcess::ForwardedErrorChannel);
-    fetch.start(FETCH_CHRONY, {CHRONY_FOLDER});
+    fetch.start(tests::source_path("tests/lab/fetch_chrony"), {tests::build_path("chrony")});
     QVERIFY(fetch.waitForFinished(kPatience_ms));
     const QString chronyd = fetch.readAllStandardOutput().trimmed();
     QVERIFY2(!chronyd.isEmpty(), "there is no time server to ask");

@@ -8,11 +8,14 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include "program/paths.h"
+
 namespace {
 
-constexpr const char* kMiniFab = COHORT_SOURCE_DIR "/deploy/config/minifab.toml";
-constexpr const char* kWithOperators = COHORT_SOURCE_DIR "/deploy/config/simulated/minifab.toml";
-constexpr const char* kSheets = COHORT_SOURCE_DIR "/deploy/config/simulated/sheets";
+const char* const kMiniFab = cohort::tests::source_path("deploy/config/minifab.toml");
+const char* const kWithOperators =
+    cohort::tests::source_path("deploy/config/simulated/minifab.toml");
+const char* const kSheets = cohort::tests::source_path("deploy/config/simulated/sheets");
 
 struct ProcessResult {
   int status = -1;
@@ -24,7 +27,7 @@ struct ProcessResult {
 
 ProcessResult run(const QString& program, const QStringList& words) {
   QProcess process;
-  process.start(COHORT_PROGRAMS "/" + program, words);
+  process.start(cohort::tests::build_path("bin/") + program, words);
   if (!process.waitForFinished(200'000) || process.exitStatus() != QProcess::NormalExit) return {};
   return {process.exitCode(), process.readAllStandardOutput(), process.readAllStandardError()};
 }
@@ -257,7 +260,7 @@ class TstSimulateCommand : public QObject {
 
   void shippedPlants_defaultToPlannedClock() {
     for (const char* name : {"minifab", "bay", "one-tool"}) {
-      const QString file = QString(COHORT_SOURCE_DIR "/deploy/config/%1.toml").arg(name);
+      const QString file = QString(cohort::tests::source_path("deploy/config/%1.toml")).arg(name);
       const ProcessResult ran = simulate({file, "--compare", "as-given"});
       QVERIFY2(ran.json()["rules"][0]["rule"] == "planned-clock", ran.errors.constData());
     }

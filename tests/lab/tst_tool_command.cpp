@@ -10,6 +10,7 @@
 #include <QtTest>
 
 #include "lab/free_port.h"
+#include "program/paths.h"
 #include "stations/hsms/adapters/link.h"
 #include "stations/secs/sml.h"
 
@@ -121,7 +122,7 @@ class TstToolCommand : public QObject {
   /// Runs `cohort tool` with `words`, driving the mock tool's event loop meanwhile.
   static CommandResult cohort(const QStringList& words, ScriptedTool* tool = nullptr) {
     QProcess process;
-    process.start(COHORT, QStringList{"tool"} + words);
+    process.start(tests::build_path("bin/cohort"), QStringList{"tool"} + words);
     const MonotonicTime end = net::Runtime::now() + seconds(60);
     while (!process.waitForFinished(tool == nullptr ? 1000 : 0) && net::Runtime::now() < end) {
       if (tool != nullptr) tool->runtime.context().run_one_for(std::chrono::milliseconds(5));
@@ -152,7 +153,7 @@ class TstToolCommand : public QObject {
  private slots:
   void initTestCase() {
     port_ = test::free_port();
-    QVERIFY(starts(coater_, COHORT_SECS,
+    QVERIFY(starts(coater_, tests::build_path("bin/cohort-secs"),
                    QStringList{"coater", "--kept", path("coater.db"), "--device", "3"} + at(port_),
                    "listens"));
   }
@@ -190,7 +191,7 @@ class TstToolCommand : public QObject {
   }
 
   void trial_completesCarrier_andReportsRejectedStep() {
-    QFile shipped(COHORT_SOURCE_DIR "/deploy/config/profiles/coater.toml");
+    QFile shipped(tests::source_path("deploy/config/profiles/coater.toml"));
     QVERIFY(shipped.open(QIODevice::ReadOnly));
     QString profile = QString::fromUtf8(shipped.readAll());
     const auto trial = [&](const char* file) {
@@ -233,7 +234,7 @@ class TstToolCommand : public QObject {
 
   void toolConnectedToAnotherHost_isReportedAsBusy() {
     QProcess other;
-    QVERIFY(starts(other, COHORT_SECS,
+    QVERIFY(starts(other, tests::build_path("bin/cohort-secs"),
                    QStringList{"ask", "--device", "3", "--listen", "60"} + at(port_), "selected"));
     const CommandResult busy = cohort(QStringList{"learn", "--device", "3"} + at(port_));
     QCOMPARE(busy.code, 2);
@@ -243,7 +244,7 @@ class TstToolCommand : public QObject {
   }
 
   void stationOfAPlant_isCheckedByItsName() {
-    QVERIFY(QFile::copy(COHORT_SOURCE_DIR "/deploy/config/minifab.toml", path("minifab.toml")));
+    QVERIFY(QFile::copy(tests::source_path("deploy/config/minifab.toml"), path("minifab.toml")));
     QFile file(path("minifab.toml"));
     QVERIFY(file.open(QIODevice::ReadOnly));
     const std::uint16_t port = test::free_port();
@@ -251,8 +252,8 @@ class TstToolCommand : public QObject {
         write("plant.toml", QString::fromUtf8(file.readAll())
                                 .replace("port = 7505", "port = " + QString::number(port)));
     QProcess station;
-    QVERIFY(starts(station, COHORT_STATION, {"--config", plant, "--station", "Me", "--verbose"},
-                   "listens"));
+    QVERIFY(starts(station, tests::build_path("bin/cohort-station"),
+                   {"--config", plant, "--station", "Me", "--verbose"}, "listens"));
     const CommandResult checked = cohort({"check", "Me", "--config", plant});
     QVERIFY2(checked.code == 0, qPrintable(checked.out + checked.problems));
     const CommandResult unknown = cohort({"check", "Mx", "--config", plant});

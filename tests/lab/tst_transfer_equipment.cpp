@@ -4,6 +4,7 @@
 #include <QtTest>
 
 #include "lab/free_port.h"
+#include "program/paths.h"
 #include "stations/adapters/station_client.h"
 #include "stations/gem/adapters/host_link.h"
 #include "stations/host/transfers.h"
@@ -126,8 +127,9 @@ struct Lab {
 
   void start() {
     program.setProcessChannelMode(QProcess::ForwardedChannels);
-    program.start(COHORT_STATION, {"--config", folder.filePath("plant.toml"), "--station",
-                                   QString::fromStdString(station)});
+    program.start(
+        tests::build_path("bin/cohort-station"),
+        {"--config", folder.filePath("plant.toml"), "--station", QString::fromStdString(station)});
     if (!program.waitForStarted()) qFatal("the station does not start");
   }
   void kill() {

@@ -6,6 +6,7 @@
 
 #include "lab/examples/example_plant.h"
 #include "platform/examples/twenty_questions/step_7_balance/table.h"
+#include "program/paths.h"
 
 using cohort::test::ExamplePlant;
 using cohort::test::Player;
@@ -127,8 +128,8 @@ void TstTwentyQuestions::end(ExamplePlant& plant) {
 }
 
 void TstTwentyQuestions::parts_answerAsInThePaper() {
-  std::ifstream file(COHORT_SOURCE_DIR
-                     "/platform/examples/twenty_questions/step_7_balance/cars.txt");
+  std::ifstream file(
+      cohort::tests::source_path("platform/examples/twenty_questions/step_7_balance/cars.txt"));
   twenty::Table table;
   QVERIFY(table.read(file));
   const auto query = table.parse("price>9000");
@@ -144,7 +145,8 @@ void TstTwentyQuestions::programs_areNoLongerThanThePapers() {
   const auto lines = [](const QStringList& files) {
     qsizetype count = 0;
     for (const QString& name : files) {
-      QFile file(COHORT_SOURCE_DIR "/platform/examples/twenty_questions/step_7_balance/" + name);
+      QFile file(cohort::tests::source_path("platform/examples/twenty_questions/step_7_balance/") +
+                 name);
       if (file.open(QIODevice::ReadOnly)) count += file.readAll().count('\n');
     }
     return count;

@@ -34,3 +34,6 @@ set_tests_properties(peers_influxql PROPERTIES LABELS peers TIMEOUT 180)
 add_test(NAME peers_secs1 COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/secs1 ${PROJECT_BINARY_DIR})
 add_test(NAME peers_secs1_secsgem COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/secs1 ${PROJECT_BINARY_DIR} secsgem)
 set_tests_properties(peers_secs1 peers_secs1_secsgem PROPERTIES LABELS peers TIMEOUT 180 SKIP_RETURN_CODE 77)
+
+get_directory_property(peer_tests TESTS)
+cohort_move_to_second_tier(peers ${peer_tests})

@@ -1,9 +1,11 @@
 # The whole-plant simulator (docs/plant-simulator.md).
 # In dependency order, so that each library links the instrumented versions of the earlier ones.
-set(libraries dispatch service_member station_service scheduling alarms_service charts_service recorder_service remote_execution mes_gateway tool_evidence tool_host)
+cohort_add_instrumented(dispatch COLD HOT)  # Unoptimized, the plant book is seven times slower.
+set(libraries service_member station_service scheduling alarms_service charts_service recorder_service remote_execution mes_gateway tool_evidence tool_host)
 foreach(name IN LISTS libraries)
   cohort_add_instrumented(${name} COLD)
 endforeach()
+list(PREPEND libraries dispatch)
 list(TRANSFORM libraries APPEND _instrumented)
 cohort_add_library(plant_sim LAYER plant_sim COLD
   SOURCES cluster.cpp cluster.h context.h floor.cpp floor.h host_files.cpp host_files.h programs.cpp tool_link.cpp tool_link.h
@@ -27,7 +29,7 @@ cohort_add_library(plant_sim LAYER plant_sim COLD
   EXTERNAL fmt::fmt nlohmann_json::nlohmann_json)
 cohort_add_executable(cohort-plant-sim LAYER plant_sim COLD SOURCES main.cpp DEPS config plant_sim EXTERNAL CLI11::CLI11)
 
-cohort_add_test(tst_plant_scenario LABEL unit ALONE SOURCES tst_plant_scenario.cpp DEPS plant_sim)
+cohort_add_test(tst_plant_scenario LABEL unit SOURCES tst_plant_scenario.cpp DEPS plant_sim)
 
 # Each scenario in `folder` shows a fault of the release with `level`. Its first line names the checker that must report it.
 function(add_release_scenarios folder level)
@@ -67,7 +69,12 @@ add_test(NAME plant_sim_upgrades COMMAND cohort-plant-sim run --with upgrade --s
 add_test(NAME plant_sim_manual COMMAND cohort-plant-sim run --seed 20000001 --count 12 --keep-going --coverage)
 add_test(NAME plant_sim_wafers COMMAND cohort-plant-sim run --with wafer-faults --seed 31000001 --count 6 --keep-going)
 add_test(NAME plant_sim_tool_access COMMAND cohort-plant-sim run --seed 30000001 --count 4 --with dialects abort-job --keep-going)
-set_tests_properties(plant_sim_wafers plant_sim_sessions plant_sim_manual plant_sim_tool_access plant_sim_seeds plant_sim_upgrades plant_sim_batched plant_sim_rules plant_sim_litho plant_sim_dialects plant_sim_charts plant_sim_records PROPERTIES LABELS sim TIMEOUT 1200 PROCESSORS 2)
+set(seed_tests wafers sessions manual tool_access seeds upgrades batched rules litho dialects charts records)
+list(TRANSFORM seed_tests PREPEND plant_sim_)
+# Seeds from 40,500,001 draw from all features (scenario.h).
+add_test(NAME plant_sim_sample COMMAND cohort-plant-sim run --seed 40500001 --count 16 --keep-going)
+set_tests_properties(${seed_tests} plant_sim_sample PROPERTIES LABELS sim TIMEOUT 1200 PROCESSORS 2)
+cohort_move_to_second_tier(plant-seeds ${seed_tests})
 
 # A mutant's seed, scenario or unit test must pass without the mutant, and fail with it.
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS mutants.tsv)
@@ -87,6 +94,7 @@ foreach(row IN LISTS rows)
     add_test(NAME plant_sim_mutant_${mutant}_${checker}
       COMMAND cohort-plant-sim detect ${input} --mutant ${mutant} --checker ${checker})
     set_tests_properties(plant_sim_mutant_${mutant}_${checker} PROPERTIES LABELS sim TIMEOUT 600)
+    cohort_move_to_second_tier(plant-mutants plant_sim_mutant_${mutant}_${checker})
   else()
     # A failing test, not a configuration error, because finding a seed needs a simulator that builds.
     add_test(NAME mutant_${mutant}_is_unchecked

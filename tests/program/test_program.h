@@ -16,12 +16,17 @@ struct Registration {
 
 }  // namespace cohort::tests
 
-#define COHORT_REGISTER_TEST(Application, TestObject)                                             \
-  static const cohort::tests::Registration registration{__FILE__, [](int argc, char** argv) {     \
-                                                          const Application application(argc,     \
-                                                                                        argv);    \
-                                                          TestObject test;                        \
-                                                          return QTest::qExec(&test, argc, argv); \
-                                                        }};
+// Sets up the application as Qt's own macros do.
+#define COHORT_REGISTER_TEST(Application, TestObject)    \
+  static const cohort::tests::Registration registration{ \
+      __FILE__, [](int argc, char** argv) {              \
+        QTest::Internal::callInitMain<TestObject>();     \
+        const Application application(argc, argv);       \
+        Application::setAttribute(Qt::AA_Use96Dpi);      \
+        TestObject test;                                 \
+        return QTest::qExec(&test, argc, argv);          \
+      }};
 #undef QTEST_GUILESS_MAIN
 #define QTEST_GUILESS_MAIN(TestObject) COHORT_REGISTER_TEST(QCoreApplication, TestObject)
+#undef QTEST_MAIN
+#define QTEST_MAIN(TestObject) COHORT_REGISTER_TEST(QApplication, TestObject)

@@ -28,4 +28,3 @@ set_tests_properties(release_scheduling_0.2 release_scheduling_0.3 release_excep
 
 cohort_add_test(tst_release_files LABEL release SOURCES tst_release_files.cpp
   DEPS base wire console_pages console_models)
-target_compile_definitions(tests-release PRIVATE COHORT_RELEASES="${here}")

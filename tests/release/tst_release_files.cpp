@@ -13,6 +13,7 @@
 #include "console/models/feed/recording.h"
 #include "console/pages/shell/preferences.h"
 #include "platform/wire/history.h"
+#include "program/paths.h"
 
 using namespace cohort::console;
 
@@ -42,7 +43,7 @@ QJsonValue withoutEmptyFields(const QJsonValue& value) {
 
 QString releasedFile(const char* name) {
   QFETCH_GLOBAL(QString, commit);
-  return COHORT_RELEASES "/" + commit + "/" + name;
+  return cohort::tests::source_path("tests/release/") + commit + "/" + name;
 }
 
 }  // namespace

@@ -8,6 +8,7 @@ function(cohort_add_sim_test name timeout)
   set_tests_properties(${name} PROPERTIES LABELS sim TIMEOUT ${timeout} RUN_SERIAL ON)
 endfunction()
 
+cohort_add_sim_test(sim_sample 600 run --seeds 1..200 --jobs ${jobs})
 cohort_add_sim_test(sim_seeds 1800 run --seeds 1..1000 --jobs ${jobs} --require probes.req --probes)
 cohort_add_sim_test(sim_mutants 900 mutants --registry mutants.tsv --seeds 10000 --jobs ${jobs})
 # In this seed clients send without pause, which once led to 1.6 million events and to minutes in the checkers.
@@ -20,6 +21,7 @@ cohort_add_sim_test(sim_determinism 300 run --seeds 5001..5040 --jobs ${jobs} --
 cohort_add_sim_test(sim_explore 600 explore --multicasts 1 --jobs ${jobs} --must-complete --quiet)
 cohort_add_sim_test(sim_explore_cut 600 explore --multicasts 2 --no-crash --cut --jobs ${jobs} --compare 100 --must-complete --quiet)
 cohort_add_sim_test(sim_explore_cold 600 explore --multicasts 0 --no-crash --cut --cold decided-at-one --jobs ${jobs} --must-complete --quiet)
+cohort_move_to_second_tier(seeds sim_seeds sim_mutants sim_leases sim_flood sim_determinism sim_explore sim_explore_cut sim_explore_cold)
 
 # The mutants that a unit test detects.
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS mutants.tsv)

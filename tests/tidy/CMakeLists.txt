@@ -7,12 +7,10 @@ cohort_unite(checks cohort_tidy_checks
 add_library(cohort_tidy_checks STATIC ${checks})
 target_include_directories(cohort_tidy_checks PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(cohort_tidy_checks PRIVATE cohort_options)
-cohort_use_precompiled(cohort_tidy_checks standard)
+cohort_use_precompiled(cohort_tidy_checks common)
 
 cohort_add_test(tst_checks LABEL tidy SOURCES tst_checks.cpp DEPS tidy_checks)
-cohort_add_test(tst_tree LABEL tidy ALONE SOURCES tst_tree.cpp DEPS tidy_checks)
-target_compile_definitions(tst_tree PRIVATE
-  COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}" COHORT_CORE_LIBRARY="$<TARGET_FILE:cohort_core>")
+cohort_add_test(tst_tree LABEL tidy SOURCES tst_tree.cpp DEPS tidy_checks)
 add_dependencies(tst_tree cohort_core)
 
 # Headers that no source file of the same name includes first are compiled alone. Nothing needs the result, so this
@@ -42,3 +40,4 @@ cohort_compile_headers(header_check platform services stations sensors console d
 add_test(NAME headers_stand_alone
          COMMAND ${CMAKE_COMMAND} --build ${PROJECT_BINARY_DIR} --target public_header_check --parallel 1)
 set_tests_properties(headers_stand_alone PROPERTIES LABELS tidy TIMEOUT 1200 RESOURCE_LOCK build_folder)
+cohort_move_to_second_tier(slow headers_stand_alone)

@@ -7,6 +7,7 @@
 #include <QStandardPaths>
 #include <QTest>
 
+#include "program/paths.h"
 #include "tidy/checks.h"
 
 using namespace cohort::tidy;
@@ -23,7 +24,7 @@ bool is_source(const std::string& path) {
 /// Every file of the project by its path from the root; pictures and other binaries are left out.
 std::map<std::string, std::string> read_tree() {
   std::map<std::string, std::string> files;
-  const QDir root(COHORT_SOURCE_DIR);
+  const QDir root(cohort::tests::source_path());
   const auto add = [&files, &root](const QString& path) {
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly)) return;
@@ -112,7 +113,7 @@ class TstTree : public QObject {
       const auto found = files_.find(path);
       if (found != files_.end()) return &found->second;
       static const std::string folder;
-      const QDir root(COHORT_SOURCE_DIR);
+      const QDir root(cohort::tests::source_path());
       return root.exists(QString::fromStdString(path)) ? &folder : nullptr;
     };
     for (const auto& [file, text] : files_) {
@@ -164,7 +165,7 @@ class TstTree : public QObject {
 
   void core_reachesNothingOutside() {
     QProcess nm;
-    nm.start("nm", {"-u", "-C", COHORT_CORE_LIBRARY});
+    nm.start("nm", {"-u", "-C", cohort::tests::build_path("platform/core/libcohort_core.a")});
     QVERIFY2(nm.waitForFinished() && nm.exitCode() == 0, nm.readAllStandardError().constData());
     const QByteArray output = nm.readAllStandardOutput();
     add(check_core_symbols("libcohort_core.a", output.toStdString()));
@@ -179,7 +180,7 @@ class TstTree : public QObject {
       if (is_source(file)) arguments << QString::fromStdString(file);
     }
     QProcess format;
-    format.setWorkingDirectory(COHORT_SOURCE_DIR);
+    format.setWorkingDirectory(cohort::tests::source_path());
     format.start(program, arguments);
     QVERIFY(format.waitForFinished(110'000));
     QVERIFY2(format.exitCode() == 0, format.readAllStandardError().constData());

@@ -7,6 +7,7 @@ import os
 import select
 import shlex
 import signal
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -27,11 +28,12 @@ class LogFiles(unittest.TestCase):
     def setUp(self) -> None:
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.temporary = self.folder / "it's $temporary"
-        for name in (self.temporary, "build/release"):
+        for name in (self.temporary, "build/quick"):
             (self.folder / name).mkdir(parents=True)
         programs = Path(sys.argv[1]).resolve()
-        (self.folder / "build/release/bin").symlink_to(programs)
-        (self.folder / "deploy").symlink_to(ROOT / "deploy")
+        (self.folder / "build/quick/bin").symlink_to(programs)
+        shutil.copytree(ROOT / "deploy", self.folder / "deploy")
+        (self.folder / "deploy/build").write_text("#!/bin/sh\n")  # The programs are built already.
         self.environment = {"PATH": f"{programs}:{os.environ['PATH']}", "HOME": str(self.folder), "TMPDIR": str(self.temporary),
                             "XDG_RUNTIME_DIR": str(self.folder), "QT_QPA_PLATFORM": "offscreen", "LANG": "C.UTF-8"}
 
@@ -47,8 +49,10 @@ class LogFiles(unittest.TestCase):
 
     def test_readme(self) -> None:
         commands = [step.text.partition(" #")[0] for step in parse_steps(ROOT / "README.md") if SAMPLE in step.text]
-        self.assertEqual(len(commands), 3)
-        compare, chart, console = commands
+        self.assertEqual(len(commands), 1)
+        compare = commands[0]
+        chart = f"deploy/cohort charts plot Pressure --file {SAMPLE} {RUNS}"
+        console = f"cohort-console {SAMPLE} {RUNS}"
         output = self.shell(compare + " --strict").stdout
         self.assertIn("2 of 30 runs flagged", output)
         self.assertRegex(output, r"W27 .*Log\.Pressure")

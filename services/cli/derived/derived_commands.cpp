@@ -146,7 +146,7 @@ Result<void> check_dates(const catalog::Command& command, const Arguments& argum
   const Field* const field = command.field_of_type(FieldType::kEventTime);
   if (field != nullptr && arguments.contains(field->name)) {
     const auto time = services::commands::parse_event_time(catalog::text_of(arguments, field->name),
-                                                           calendar(), client::Loop::wall_now());
+                                                           calendar(), wall_now());
     if (!time) {
       return make_error(Errc::kInvalidArgument,
                         fmt::format("{}: {}", field->option, time.error().text));
@@ -240,7 +240,7 @@ task::Task<std::variant<Exit, client::Message>> send_command(Context context,
                                                              const catalog::Command* command,
                                                              Arguments arguments) {
   services::commands::Request request{command, std::move(arguments), context.person(), user_name(),
-                                      client::Loop::wall_now()};
+                                      wall_now()};
   request.calendar = calendar();
   if (context.dry_run) co_return co_await print_preview(context, std::move(request));
   auto reply = co_await services::commands::send(context.process(), request);

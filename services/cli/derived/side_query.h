@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "platform/client/adapters/host.h"
 #include "platform/task/timeout.h"
 #include "services/cli/context.h"
 #include "services/scheduling/api.h"
@@ -17,7 +18,7 @@ template <typename Answer>
 task::Task<std::optional<Answer>> ask_on_the_side(Context context,
                                                   typename Answer::Question question) {
   auto query = task::within(
-      context.host->scheduler(),
+      context.host().scheduler(),
       services::scheduling::ask<Answer>(context.process(), std::move(question)), kSideQueryTimeout);
   auto answer = co_await query;
   if (!answer || !*answer) co_return std::nullopt;

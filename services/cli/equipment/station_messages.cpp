@@ -8,6 +8,7 @@
 #include <set>
 #include <tuple>
 
+#include "platform/client/adapters/host.h"
 #include "services/catalog/causes.h"
 #include "services/cli/arguments.h"
 #include "services/cli/derived/side_query.h"
@@ -71,7 +72,7 @@ task::Task<Result<void>> check_lot_is_known(Context context, std::string lot) {
   using services::scheduling::Why;
   const Why::Question question{std::move(lot)};
   auto query =
-      task::within(context.host->scheduler(),
+      task::within(context.host().scheduler(),
                    services::scheduling::ask<Why>(context.process(), question), kSideQueryTimeout);
   const auto answer = co_await query;
   if (answer && !*answer && answer->error().cause == services::catalog::cause::kLotUnknown) {
@@ -258,13 +259,13 @@ task::Task<Exit> show_station_messages(Context context, MessageOptions options) 
     if (!printed)
       co_return with_hints(context, failed(context, printed.error(), false), tool.hints);
     if (!follows) co_return Exit::kOk;
-    co_await context.host->scheduler().sleep_for(kMessagePollInterval);
-    if (context.host->stopping()) co_return Exit::kOk;
+    co_await context.host().scheduler().sleep_for(kMessagePollInterval);
+    if (context.host().stopping()) co_return Exit::kOk;
   }
 }
 
 Result<void> complete_message_options(MessageOptions& options) {
-  const WallTime now = client::Loop::wall_now();
+  const WallTime now = wall_now();
   const auto from = parse_past(options.from, now);
   if (!from) return make_error(Errc::kInvalidArgument, "--from: " + from.error().text);
   const auto to = parse_past(options.to, now, BareDate::kLastSecond);

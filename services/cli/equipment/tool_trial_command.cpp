@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "platform/wire/message.h"
+#include "services/cli/arguments.h"
 #include "services/cli/command.h"
 #include "services/cli/commands.h"
 #include "services/cli/equipment/tool_target.h"

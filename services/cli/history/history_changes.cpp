@@ -92,7 +92,7 @@ void add_annotate(CLI::App& parent, Invocation& invocation) {
   const auto times = std::make_shared<TimeOptions>();
   times->from = "now";
   const auto run = [note, times](Context context) -> task::Task<Exit> {
-    const WallTime now = client::Loop::wall_now();
+    const WallTime now = wall_now();
     const auto from = parse_past(times->from, now);
     const auto to = times->to.empty() ? from : parse_past(times->to, now, BareDate::kEndOfDay);
     if (!from) return refused(context, from.error());
@@ -120,7 +120,7 @@ void add_correct(CLI::App& parent, Invocation& invocation) {
   const auto time = std::make_shared<std::string>();
   change->change = "correct";
   const auto run = [change, time](Context context) -> task::Task<Exit> {
-    const auto moment = parse_written_moment(*time, client::Loop::wall_now());
+    const auto moment = parse_written_moment(*time, wall_now());
     if (!moment) return refused(context, moment.error());
     change->time = moment->time;
     return correct(context, *change, moment->unit_ns);

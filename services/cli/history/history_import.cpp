@@ -9,8 +9,10 @@
 
 #include "platform/base/dated.h"
 #include "platform/base/feature_table.h"
+#include "platform/client/adapters/host.h"
 #include "platform/tools/plant_level.h"
 #include "sensors/unit_support.h"
+#include "services/cli/arguments.h"
 #include "services/cli/commands.h"
 #include "services/cli/history/file_option.h"
 #include "services/cli/history/history_client.h"
@@ -84,7 +86,7 @@ class Sender {
       if (waiting_ < sensors::limits::kBatchReadings) continue;
       const Result<void> sent = co_await send_batch();
       if (!sent) co_return sent;
-      const MonotonicTime now = context_.host->scheduler().now();
+      const MonotonicTime now = context_.host().scheduler().now();
       if (context_.json || now - shown_ < kShowAgain) continue;
       shown_ = now;
       context_.line(fmt::format("{} of {} readings", sent_, count_));
@@ -103,7 +105,7 @@ class Sender {
   }
 
   task::Task<Result<void>> send_batch() {
-    batch_.sent = client::Loop::wall_now();
+    batch_.sent = wall_now();
     sent_ += std::exchange(waiting_, 0);
     const sensors::Batch batch = std::exchange(batch_, {});
     const Result<void> sent = co_await store_.import(batch);
@@ -119,7 +121,7 @@ class Sender {
   std::size_t waiting_ = 0;
   std::size_t sent_ = 0;
   int batches_ = 0;
-  MonotonicTime shown_ = context_.host->scheduler().now();
+  MonotonicTime shown_ = context_.host().scheduler().now();
 };
 
 struct ImportOutcome {
@@ -215,7 +217,7 @@ task::Task<Result<std::int64_t>> announce(Context context, sensors::ChangeReques
 }
 
 void remark_on_future(const SensorImport& sensor, WallTime newest, sensors::Remarks& remarks) {
-  if (!is_dated_ahead(newest, client::Loop::wall_now())) return;
+  if (!is_dated_ahead(newest, wall_now())) return;
   remarks.set_file({});
   remarks.warn(fmt::format("{} has a reading with a future timestamp: {}", sensor.info().name,
                            moment_text(newest)));
@@ -266,8 +268,7 @@ task::Task<Result<ImportOutcome>> reconcile_import(Context context, ImportedFile
                                          outcome.added + outcome.known, files->plan.readings()));
   }
   for (const sensors::Run& run : outcome.runs) sizes.results.add(run);
-  const auto warnings =
-      co_await check_retention(store_of(context), sizes, client::Loop::wall_now());
+  const auto warnings = co_await check_retention(store_of(context), sizes, wall_now());
   if (!warnings) co_return std::unexpected(warnings.error());
   files->remarks.set_file({});
   for (const std::string& warning : *warnings) files->remarks.warn(warning);

@@ -150,7 +150,7 @@ std::string format_agreement(const StoreComparison& comparison) {
 task::Task<Exit> show_members(Context context) {
   auto members = co_await store_of(context).members();
   if (!members) co_return failed(context, members.error(), false);
-  const WallTime now = client::Loop::wall_now();
+  const WallTime now = wall_now();
   const auto records = co_await services::retention::report_records(context.process(), now);
   MembersReport report;
   report.members = std::move(*members);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "platform/client/adapters/host.h"
 #include "services/cli/arguments.h"
 #include "services/cli/commands.h"
 #include "services/cli/history/history_client.h"
@@ -98,8 +99,8 @@ task::Task<Exit> follow(Context context, HistoryOptionsPointer options) {
   for (const std::string& sensor : options->sensors) {
     questions.push_back({sensor, {sensors::limits::kTimeNs}, {}});
   }
-  while (!context.host->stopping()) {
-    const WallTime now = client::Loop::wall_now();
+  while (!context.host().stopping()) {
+    const WallTime now = wall_now();
     for (sensors::ReadingsQuery& question : questions) {
       // What is dated ahead is not new. Where the last one was, the clock has been set back.
       question.to.ns = now.ns + sensors::limits::kAheadNs;
@@ -112,7 +113,7 @@ task::Task<Exit> follow(Context context, HistoryOptionsPointer options) {
       }
       question.go_on(*answer);
     }
-    co_await context.host->scheduler().sleep_for(kTailPause);
+    co_await context.host().scheduler().sleep_for(kTailPause);
   }
   co_return Exit::kOk;
 }
@@ -161,7 +162,7 @@ void print_horizons(const Context& context, const AggregateAnswer& answer) {
 }
 
 Result<AggregateQuery> question_at(const HistoryOptions& options) {
-  const auto at = parse_past(options.moment, client::Loop::wall_now());
+  const auto at = parse_past(options.moment, wall_now());
   if (!at) return std::unexpected(at.error());
   const WallTime from = at->value_or(WallTime{});
   return AggregateQuery{options.sensors, {Function::kInterpolative}, from, {from.ns + 1}, 1,

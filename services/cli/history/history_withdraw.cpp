@@ -3,6 +3,7 @@
 
 #include <CLI/CLI.hpp>
 
+#include "platform/client/adapters/host.h"
 #include "platform/task/timeout.h"
 #include "services/cli/arguments.h"
 #include "services/cli/commands.h"
@@ -33,7 +34,7 @@ Result<void> complete_withdrawal(WithdrawOptions& options) {
     return make_error(Errc::kInvalidArgument,
                       "specify SENSOR with --from and --to, or --import NUMBER");
   }
-  const WallTime now = client::Loop::wall_now();
+  const WallTime now = wall_now();
   const auto from = parse_past(options.from, now);
   if (!from) return std::unexpected(from.error());
   const auto ago = parse_length(options.to);
@@ -90,7 +91,7 @@ task::Task<Exit> withdraw_readings(Context context, ChangeRequest change) {
   if (exit != Exit::kOk || !is_import) co_return exit;
   // The import's sensors are freed as soon as the stores have deleted its readings.
   auto waiting =
-      task::within(context.host->scheduler(), store_of(context).until_stored(), kMaxDeletionWait);
+      task::within(context.host().scheduler(), store_of(context).until_stored(), kMaxDeletionWait);
   const auto stored = co_await waiting;
   if (!stored || !*stored) {
     context.printer->problem(

@@ -68,8 +68,7 @@ Result<void> apply_times(const TimeOptions& times, sensors::RunsQuery& query) {
 
 task::Task<services::run_review::Lineage> read_lineage(Context context, std::string lot) {
   services::run_review::Lineage lineage;
-  if (!lot.empty() && context.has_plant())
-    lineage = co_await services::run_review::find_lineage(context.process(), lot);
+  if (!lot.empty() && context.has_plant()) lineage = co_await context.connection->find_lineage(lot);
   if (!lineage.is_complete) {
     context.printer->problem(
         "the scheduling service is not responding: steps before a split or merge may be missing");

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sensors/run_client.h"
+#include "services/cli/arguments.h"
 #include "services/cli/command.h"
 #include "services/cli/commands.h"
 #include "services/cli/history/history_client.h"
@@ -85,7 +86,7 @@ task::Task<Result<Review>> review_of(Context context, FoundStay found,
   review.stay = std::move(found.stay);
   review.run = std::move(found.run);
   review.is_earlier_lot = found.is_earlier_lot;
-  WallTime to = review.stay.to.value_or(client::Loop::wall_now());
+  WallTime to = review.stay.to.value_or(wall_now());
   // A run includes the readings at its track-out, and its wafer values.
   if (review.run && !found.is_recorded) to.ns = std::max(to, review.run->measured_to).ns + 1;
   const bool has_time = review.stay.from && *review.stay.from < to;

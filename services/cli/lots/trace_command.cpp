@@ -27,7 +27,7 @@ struct TraceOptions {
   Duration timeout = {};
 
   Result<void> complete(Invocation& invocation, const config::PlantFile&) {
-    const WallTime now = client::Loop::wall_now();
+    const WallTime now = wall_now();
     const auto start = parse_past(from, now);
     if (!start) return make_error(start.error().code, "--from: " + start.error().text);
     const auto end = parse_past(to, now, BareDate::kEndOfDay);

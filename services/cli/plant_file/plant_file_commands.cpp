@@ -73,6 +73,17 @@ void check_time_zone(config::TableReader& root, const config::PlantFile& plant) 
                            loaded.error().text);
 }
 
+/// Counts the sensors of the stations that have a tool profile. Skips unreadable profiles.
+std::size_t count_profile_sensors(const stations::FabFile& fab) {
+  std::size_t count = 0;
+  for (const config::Station& station : stations::connected_stations(fab.plant)) {
+    if (station.profile.empty()) continue;
+    const auto file = stations::read_profile_file(station.profile);
+    if (file) count += file->profile.readings.size();
+  }
+  return count;
+}
+
 Exit check(const std::filesystem::path& path, bool json, bool strict, Printer& printer) {
   std::string faults;
   services::gateways::Gateways gateways;
@@ -97,7 +108,8 @@ Exit check(const std::filesystem::path& path, bool json, bool strict, Printer& p
     printer.problem(faults);
     return Exit::kUsage;
   }
-  const RetentionEstimate retention = estimate_retention(*fab, devices);
+  const RetentionEstimate retention =
+      estimate_retention(*fab, devices, count_profile_sensors(*fab));
   Message::List warnings = find_plant_warnings(*fab, gateways);
   add_retention_warnings(retention, warnings);
   const Message::List certificates = check_certificates(fab->plant, gateways, warnings);
@@ -169,7 +181,7 @@ Bytes encode_connections(const config::PlantFile& plant, const stations::PlantMo
 }
 
 /// The command that applies the plant file, and what it would do.
-struct PlantChange {
+struct ApplyPreview {
   Message command;
   std::vector<std::string> differences;
   std::string consequence;
@@ -182,10 +194,10 @@ using ConfirmedDifferences = std::shared_ptr<std::optional<std::vector<std::stri
 
 /// Also checks the change: while older releases run in the plant, only the preview refuses a model
 /// that would send lots to the wrong steps.
-task::Task<Result<PlantChange>> preview_change(Context context, bool lifts_restrictions) {
+task::Task<Result<ApplyPreview>> preview_change(Context context, bool lifts_restrictions) {
   const auto model = stations::read_plant_model(context.plant().path);
   if (!model) co_return std::unexpected(model.error());
-  PlantChange change;
+  ApplyPreview change;
   change.command =
       scheduling::message_of(services::dispatch::ChangeModel{*model, lifts_restrictions});
   const std::size_t bytes = change.command.encode().size();
@@ -222,7 +234,7 @@ task::Task<Result<PlantChange>> preview_change(Context context, bool lifts_restr
   co_return change;
 }
 
-std::string format_change(const PlantChange& change,
+std::string format_change(const ApplyPreview& change,
                           std::string text = "Differences from the running plant") {
   text += change.differences.empty() ? ": none" : ":";
   constexpr std::size_t kMaxLineBytes = 200;
@@ -241,19 +253,19 @@ std::string format_change(const PlantChange& change,
 }
 
 /// Reports a refusal after the differences, which the user needs to decide on the restrictions.
-Exit report_refusal(const Context& context, const PlantChange& change) {
+Exit report_refusal(const Context& context, const ApplyPreview& change) {
   if (!context.json) context.line(format_change(change));
   return failed(context, *change.refusal, false);
 }
 
-Result<Message> with_differences(Result<Message> answer, const PlantChange& change) {
+Result<Message> with_differences(Result<Message> answer, const ApplyPreview& change) {
   if (answer) wire::FieldWriter(*answer).each("differences", "line", change.differences);
   return answer;
 }
 
 task::Task<Exit> show_before_confirmation(Context context, bool lifts_restrictions,
                                           ConfirmedDifferences confirmed) {
-  const Result<PlantChange> change = co_await preview_change(context, lifts_restrictions);
+  const Result<ApplyPreview> change = co_await preview_change(context, lifts_restrictions);
   if (!change) co_return failed_at(context, scheduling::kGroup, change.error(), false);
   if (change->refusal) co_return report_refusal(context, *change);
   std::cerr << format_change(*change) << "\n";
@@ -262,7 +274,7 @@ task::Task<Exit> show_before_confirmation(Context context, bool lifts_restrictio
 }
 
 task::Task<Exit> apply(Context context, bool lifts_restrictions, ConfirmedDifferences confirmed) {
-  const Result<PlantChange> change = co_await preview_change(context, lifts_restrictions);
+  const Result<ApplyPreview> change = co_await preview_change(context, lifts_restrictions);
   if (!change) co_return failed_at(context, scheduling::kGroup, change.error(), false);
   if (change->refusal) co_return report_refusal(context, *change);
   if (context.dry_run) {

@@ -9,6 +9,8 @@
 #include <system_error>
 #include <vector>
 
+#include "platform/client/adapters/host.h"
+#include "platform/config/version.h"
 #include "services/cli/invocation.h"
 #include "services/cli/plant_file/first_commands.h"
 #include "services/cli/plant_file/site_supervisor.h"
@@ -64,15 +66,15 @@ task::Task<std::vector<std::string>> list_starting_services(Context context) {
 }
 
 task::Task<Exit> await_all_services(Context context, Printer* printer) {
-  task::Scheduler& scheduler = context.host->scheduler();
+  task::Scheduler& scheduler = context.host().scheduler();
   const MonotonicTime notice_at = scheduler.now() + kSlowStartupNoticeDelay;
   bool has_reported = false;
-  while (!context.host->stopping()) {
+  while (!context.host().stopping()) {
     const std::vector<std::string> names = co_await list_starting_services(context);
     if (names.empty()) co_return Exit::kOk;
     if (!has_reported && scheduler.now() >= notice_at) {
       has_reported = true;
-      const auto logs = config::log_directory(context.plant(), context.host->site().number);
+      const auto logs = config::log_directory(context.plant(), context.host().site().number);
       printer->problem(fmt::format("still waiting for {}; see the logs in {}",
                                    fmt::join(names, ", "), logs.string()));
     }
@@ -140,6 +142,8 @@ Exit run_plant_on_this_host(const std::filesystem::path& path, bool json, Printe
     printer.problem(fmt::format("cannot run {}: {}", path.string(), obstacle));
     return Exit::kUsage;
   }
+  if (const auto warning = config::quick_build_warning(plant->stations.size()))
+    printer.problem(*warning);
   std::error_code ignored;  // Without the folder, starting the daemon fails with a message.
   const auto programs = std::filesystem::read_symlink("/proc/self/exe", ignored).parent_path();
   const bool is_new = !std::filesystem::exists(plant->plant.data_directory, ignored);

@@ -9,8 +9,6 @@
 #include "sensors/api.h"
 #include "sensors/store/retention_forecast.h"
 #include "services/cli/words.h"
-#include "services/recorder/api.h"
-#include "stations/config/profile_file.h"
 #include "stations/model/equipment_tables.h"
 
 namespace cohort::cli {
@@ -23,11 +21,10 @@ constexpr int kAssumedStepBytes = 300;  ///< In the results, and again in the re
 constexpr std::int64_t kNewPlantReadingDays = 90;
 constexpr std::int64_t kNewPlantRecordDays = 365;
 
-std::size_t count_station_sensors(const stations::FabFile& fab, const config::Station& station) {
-  if (!station.profile.empty()) {
-    const auto file = stations::read_profile_file(station.profile);
-    return file ? file->profile.readings.size() : 0;
-  }
+/// Recorder's group name. Its api.h would make the conversion of sheets depend on the plant book.
+constexpr const char* kRecorderService = "recorder";
+
+std::size_t count_simulated_sensors(const stations::FabFile& fab, const config::Station& station) {
   const stations::Station* const modelled = fab.model.station(station.name);
   return modelled == nullptr ? 0 : stations::sensors_of(fab.model.family_of(*modelled).kind).size();
 }
@@ -51,14 +48,15 @@ std::int64_t suggest_budget_mb(const ClassEstimate& estimate, std::int64_t days)
 }  // namespace
 
 RetentionEstimate estimate_retention(const stations::FabFile& fab,
-                                     const std::vector<sensors::modbus::Device>& devices) {
+                                     const std::vector<sensors::modbus::Device>& devices,
+                                     std::size_t profile_sensors) {
   const config::PlantFile& plant = fab.plant;
   const auto daily_samples = [](Duration interval) {
     return static_cast<double>(sensors::kDayNs) / static_cast<double>(interval.count());
   };
-  std::size_t sensor_count = 0;
+  std::size_t sensor_count = profile_sensors;
   for (const config::Station& station : stations::connected_stations(plant)) {
-    sensor_count += count_station_sensors(fab, station);
+    if (station.profile.empty()) sensor_count += count_simulated_sensors(fab, station);
   }
   double readings =
       static_cast<double>(sensor_count) * daily_samples(millis(plant.plant.sample_interval_ms));
@@ -78,7 +76,7 @@ RetentionEstimate estimate_retention(const stations::FabFile& fab,
         {"readings", plant.retention.readings, readings * kAssumedReadingBytes});
     estimate.classes.push_back({"results", plant.retention.results, step_bytes});
   }
-  if (plant.service(services::recorder::kGroup) != nullptr) {
+  if (plant.service(kRecorderService) != nullptr) {
     estimate.classes.push_back({"record", plant.retention.record, step_bytes});
   }
   estimate.assumptions = fmt::format(

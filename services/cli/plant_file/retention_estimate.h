@@ -25,9 +25,10 @@ struct RetentionEstimate {
   std::string assumptions;
 };
 
-/// Blocks to read the tool profiles, and skips those that are unreadable.
+/// `profile_sensors` is the number of sensors at the stations that have a tool profile.
 RetentionEstimate estimate_retention(const stations::FabFile& fab,
-                                     const std::vector<sensors::modbus::Device>& devices);
+                                     const std::vector<sensors::modbus::Device>& devices,
+                                     std::size_t profile_sensors = 0);
 
 /// Adds a warning, with the fields "retention" and "message", for each minimum that does not fit.
 void add_retention_warnings(const RetentionEstimate& estimate, wire::Message::List& warnings);

@@ -10,7 +10,7 @@
 #include "services/cli/simulate/outcome_json.h"
 #include "services/cli/simulate/outcome_text.h"
 #include "services/cli/simulate/progress_line.h"
-#include "services/cli/simulate/remote_runner.h"
+#include "services/cli/simulate/replications.h"
 #include "services/simulation/study/next_tool.h"
 #include "services/simulation/study/operating_curve.h"
 
@@ -187,16 +187,17 @@ Result<void> run_and_report(StudyPlan plan, const SimulateOptions& options,
   std::signal(SIGINT, interrupt);
   std::signal(SIGTERM, interrupt);
   RemoteRunQueue queue;
-  std::optional<RemoteRunner> remote;
+  FinishRemoteRuns finish_remote_runs;
   if (options.distributes) {
-    remote.emplace(config.empty() ? options.source.plant : config, queue);
+    finish_remote_runs =
+        options.start_remote_runs(config.empty() ? options.source.plant : config, queue);
     plan.runs.queue = &queue;
   }
   ProgressLine line;
   const Result<Study> study = run_study(plan, options.candidates, line);
   line.clear();
-  if (remote) {
-    for (const std::string& status : remote->finish()) printer.problem(status);
+  if (finish_remote_runs) {
+    for (const std::string& status : finish_remote_runs()) printer.problem(status);
   }
   if (!study) return std::unexpected(study.error());
   if (study->outcomes.empty()) {

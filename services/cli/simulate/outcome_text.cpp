@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "services/cli/simulate/best_cases.h"
-#include "services/dispatch/book/book.h"
+#include "services/dispatch/types/enums.h"
 #include "services/dispatch_rules/rule.h"
 #include "services/simulation/report/conclusions.h"
 #include "services/simulation/report/result_tables.h"

@@ -4,6 +4,7 @@
 
 #include <utility>
 
+#include "platform/client/adapters/host.h"
 #include "platform/config/plant_file.h"
 #include "platform/task/timeout.h"
 #include "services/cli/simulate/run_request.h"
@@ -106,6 +107,12 @@ task::Task<void> RemoteRunner::run_worker(client::Process* process, SiteId site)
     ++runs_[site];
     queue_.submit(*run, std::move(*result));
   }
+}
+
+FinishRemoteRuns start_remote_runs(std::filesystem::path plant, RemoteRunQueue& queue) {
+  return [runner = std::make_shared<RemoteRunner>(std::move(plant), queue)] {
+    return runner->finish();
+  };
 }
 
 }  // namespace cohort::cli

@@ -13,6 +13,7 @@
 
 #include "platform/client/adapters/host.h"
 #include "services/cli/simulate/replications.h"
+#include "services/cli/simulate/simulate_options.h"
 #include "services/remote_execution/api.h"
 
 namespace cohort::cli {
@@ -44,5 +45,8 @@ class RemoteRunner {
   std::set<std::string> problems_;
   std::thread thread_;
 };
+
+/// Starts a RemoteRunner, which the result owns. Requires: `queue` outlives the result.
+FinishRemoteRuns start_remote_runs(std::filesystem::path plant, RemoteRunQueue& queue);
 
 }  // namespace cohort::cli

@@ -1,41 +1,16 @@
-/// The command line of `cohort simulate`.
+#include "services/cli/simulate/simulate_command.h"
+
 #include <CLI/CLI.hpp>
-#include <cmath>
 #include <memory>
 
-#include "platform/config/files.h"
-#include "services/cli/commands.h"
 #include "services/cli/option_rules.h"
 #include "services/cli/simulate/model_study.h"
 #include "services/cli/simulate/outcome_text.h"
 #include "services/cli/simulate/run_request.h"
-#include "services/cli/simulate/start_list.h"
-#include "services/cli/simulate/what_if.h"
 
 namespace cohort::cli {
 
 namespace {
-
-Result<void> prepare_what_if(const SimulateOptions& options, WhatIf& parsed) {
-  parsed.days = options.length().value_or(parsed.days);
-  parsed.seeds = options.seeds.value_or(parsed.seeds);
-  parsed.with = options.with;
-  parsed.policies = options.compared;
-  if (std::isnan(options.station_clock_offset_hours)) {
-    return make_error(Errc::kInvalidArgument, "--station-clock-offset must be a number of hours");
-  }
-  parsed.station_clock_offset_ms =
-      std::llround(options.station_clock_offset_hours * stations::kPlantHour);
-  if (!options.starts.empty()) {
-    auto text = config::read_text_file(options.starts);
-    if (!text) return std::unexpected(text.error());
-    auto starts = parse_start_list(std::move(*text), options.starts);
-    if (!starts) return std::unexpected(starts.error());
-    parsed.starts = std::move(*starts);
-  }
-  const auto cases = build_cases(parsed);
-  return cases ? Result<void>() : std::unexpected(cases.error());
-}
 
 /// Checks that at most one fab source is given, and rejects options that are incompatible with
 /// --live.
@@ -201,8 +176,9 @@ void add_rules(CLI::App* command, const std::shared_ptr<SimulateOptions>& option
 
 }  // namespace
 
-void add_simulate_command(CLI::App& app, Invocation& invocation) {
+void add_simulate_command(CLI::App& app, Invocation& invocation, PlantSimulation plant) {
   const auto options = std::make_shared<SimulateOptions>();
+  options->start_remote_runs = plant.start_remote_runs;
   CLI::App* const command = app.add_subcommand(
       "simulate",
       "Simulate a fab over months or years, or simulate ahead from the running plant's state");
@@ -236,19 +212,12 @@ void add_simulate_command(CLI::App& app, Invocation& invocation) {
       ->type_name("NUMBER")
       ->check(CLI::Range(1U, 1024U));
   add_option_rules(*command, invocation);
-  command->callback([&invocation, options, command] {
+  command->callback([&invocation, options, command, plant] {
     validate_fab_source(*command);
     validate_question(*command);
-    if (options->live) {
-      const auto request = std::make_shared<WhatIf>();
-      invocation.prepare = [options, request](Invocation&, const config::PlantFile&) {
-        return prepare_what_if(*options, *request);
-      };
-      invocation.run = [request](Context context) {
-        return simulate_live(std::move(context), *request);
-      };
-      return;
-    }
+    // With nothing to run offline, a program without the plant's libraries refuses the command.
+    if ((options->live || options->distributes) && plant.set_up_live == nullptr) return;
+    if (options->live) return plant.set_up_live(invocation, options);
     invocation.offline = [options](const Invocation& parsed, Printer& printer) {
       if (options->lists_rules) {
         list_rules(parsed.json, printer);

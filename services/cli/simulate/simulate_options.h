@@ -1,6 +1,8 @@
 /// The parsed options of `cohort simulate`.
 #pragma once
 
+#include <filesystem>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -9,6 +11,13 @@
 #include "services/cli/simulate/simulation_files.h"
 
 namespace cohort::cli {
+
+class RemoteRunQueue;
+
+/// A function that stops the remote runs and returns status lines: "12 runs completed on gamma".
+using FinishRemoteRuns = std::function<std::vector<std::string>()>;
+/// A function that starts to run the queue's runs on the hosts of a plant.
+using StartRemoteRuns = FinishRemoteRuns (*)(std::filesystem::path plant, RemoteRunQueue& queue);
 
 struct SimulateOptions {
   static constexpr std::uint32_t kDaysInWeek = 7;
@@ -37,6 +46,7 @@ struct SimulateOptions {
   bool live = false;
   bool distributes = false;  ///< True to also use the hosts of a running plant.
   bool is_worker = false;    ///< True to execute a single run on behalf of another host.
+  StartRemoteRuns start_remote_runs = nullptr;  ///< Required with `distributes`.
 
   /// Returns the requested run length in days, or nullopt for the default.
   std::optional<std::uint32_t> length() const { return weeks ? kDaysInWeek * *weeks : days; }

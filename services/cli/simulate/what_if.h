@@ -4,11 +4,13 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <vector>
 
 #include "platform/base/result.h"
-#include "services/cli/context.h"
+#include "services/cli/invocation.h"
+#include "services/cli/simulate/simulate_options.h"
 #include "services/planning/forecast.h"
 
 namespace cohort::cli {
@@ -37,5 +39,9 @@ std::string validate_live_rule(const std::string& rule);
 Result<std::vector<WhatIfCase>> build_cases(const WhatIf& request);
 
 task::Task<Exit> simulate_live(Context context, WhatIf request);
+
+/// Makes the invocation validate `options` and run simulate_live().
+void set_up_live_simulation(Invocation& invocation,
+                            const std::shared_ptr<SimulateOptions>& options);
 
 }  // namespace cohort::cli

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "platform/client/adapters/host.h"
 #include "services/cli/arguments.h"
 #include "services/cli/command.h"
 #include "services/cli/commands.h"
@@ -108,7 +109,7 @@ task::Task<Exit> resolve_lost_disk(Context context, DiskOptions options, Message
     co_return Exit::kRefused;
   }
   if (!waits) {
-    context.printer->problem("site " + context.host->site().name + " is not waiting for site " +
+    context.printer->problem("site " + context.host().site().name + " is not waiting for site " +
                              name + "; run cohort sites to see which sites are missing");
     co_return Exit::kRefused;
   }
@@ -116,7 +117,7 @@ task::Task<Exit> resolve_lost_disk(Context context, DiskOptions options, Message
     context.line("site " + name +
                  " has a new disk. Any work done while it was the only running site is lost. To "
                  "accept the loss and continue: cohort --site " +
-                 context.host->site().name + " sites disk " + options.text +
+                 context.host().site().name + " sites disk " + options.text +
                  " --new --reason TEXT");
     co_return Exit::kRefused;
   }

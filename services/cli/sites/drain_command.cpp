@@ -32,7 +32,7 @@ struct DrainOptions : SiteOption {
     if (!length.empty()) {
       const Result<Duration> away = parse_length(length);
       if (!away) return std::unexpected(away.error());
-      absence.until = WallTime{client::Loop::wall_now().ns + away->count()};
+      absence.until = WallTime{wall_now().ns + away->count()};
     }
     return SiteOption::complete(invocation, plant);
   }

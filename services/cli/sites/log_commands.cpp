@@ -2,6 +2,7 @@
 #include <utility>
 #include <vector>
 
+#include "platform/client/adapters/host.h"
 #include "platform/config/workstations.h"
 #include "platform/tools/lost_logs.h"
 #include "services/cli/arguments.h"
@@ -134,7 +135,7 @@ task::Task<Exit> force_recover(Context context, ForceRecoverOptions options) {
   }
   const std::string consequence = describe_data_loss(options.group, *lost, plant);
   if (context.dry_run) co_return foreseen(context, consequence, {});
-  if (lost->from && *lost->from != context.host->site().number) {
+  if (lost->from && *lost->from != context.host().site().number) {
     context.printer->problem("run this command at the site that has the log: " +
                              format_recover_command(options.group, *lost, plant));
     co_return Exit::kRefused;

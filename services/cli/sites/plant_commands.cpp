@@ -1,6 +1,7 @@
 /// groups, views, members, why-left: what the platform itself knows.
 #include <vector>
 
+#include "platform/client/adapters/host.h"
 #include "services/cli/arguments.h"
 #include "services/cli/command.h"
 #include "services/cli/commands.h"
@@ -126,7 +127,7 @@ Message to_message(const ViewChange& change, const config::PlantFile& plant) {
 task::Task<Exit> follow_views(Context context, GroupView view) {
   const auto subscription =
       context.process().on_view(view.group, [context](const ViewChange& change) {
-        const WallTime now = client::Loop::wall_now();
+        const WallTime now = wall_now();
         if (context.json) {
           Message message = to_message(change, context.plant());
           message.set("seen_ns", now.ns);
@@ -136,7 +137,7 @@ task::Task<Exit> follow_views(Context context, GroupView view) {
         }
       });
   context.process().monitor(view.group);
-  co_await context.host->until_stopped();
+  co_await context.host().until_stopped();
   co_return Exit::kOk;
 }
 
@@ -195,7 +196,7 @@ task::Task<Exit> show_why_left(Context context, SiteOption left) {
     const Message::List departures = site.list("departures");
     if (departures.empty()) {
       return context.line("site " + name + " has not left the plant since site " +
-                          context.host->site().name + " joined");
+                          context.host().site().name + " joined");
     }
     print_table(context, departures,
                 {{"SITE", [&](const Message&) { return name; }},

@@ -3,6 +3,7 @@
 #include <charconv>
 
 #include "platform/base/levels.h"
+#include "platform/client/adapters/host.h"
 #include "services/cli/arguments.h"
 #include "services/cli/certificate_report.h"
 #include "services/cli/command.h"
@@ -86,7 +87,7 @@ void print_awaited(const Context& context, const Message& answer) {
   }
   if (awaited.empty()) return;
   context.line("if these sites cannot be recovered, continue without their data: cohort --site " +
-               context.host->site().name + " sites force-form --confirm --reason TEXT");
+               context.host().site().name + " sites force-form --confirm --reason TEXT");
 }
 
 task::Task<Exit> show_sites(Context context) {
@@ -99,7 +100,7 @@ task::Task<Exit> show_sites(Context context) {
   }
   co_return show(context, answer, [&](const Message& plant) {
     context.line("site view " + field_text(plant, "view") + ", epoch " +
-                 field_text(plant, "epoch") + ", seen from " + context.host->site().name + ": " +
+                 field_text(plant, "epoch") + ", seen from " + context.host().site().name + ": " +
                  state_text(plant));
     print_table(context, path_rows(plant),
                 {{"SITE", "name", blank_if_absent},
@@ -230,7 +231,7 @@ task::Task<Exit> force_form(Context context, ForceOptions options) {
   if (!done) co_return failed(context, done.error(), true);
   co_return print_done(
       context, "result", *done,
-      " at site " + context.host->site().name +
+      " at site " + context.host().site().name +
           "; any sites that kept running separately will stop and rejoin when they reconnect");
 }
 

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <iostream>
 
+#include "services/cli/arguments.h"
 #include "services/cli/command.h"
 #include "services/cli/commands.h"
 #include "services/cli/show.h"
@@ -114,7 +115,7 @@ task::Task<Exit> log_in(Context context, LogInOptions options) {
   const Bytes secret = operators::random_bytes(operators::Seal::kKeyBytes);
   const operators::Seal session(secret);
   const auto answer = co_await operators::log_in(context.process(), options.user, options.password,
-                                                 session, client::Loop::wall_now());
+                                                 session, wall_now());
   if (!answer) co_return failed(context, answer.error(), false);
   if (const auto kept = operators::keep_session(session_of(context), secret); !kept) {
     co_return failed(context, kept.error(), false);

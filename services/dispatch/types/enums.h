@@ -29,6 +29,12 @@ constexpr auto words(Policy) {
   return stations::kPolicyNames;
 }
 
+/// Hot lots go before all others wherever they come.
+enum class Priority : std::uint8_t { kNormal, kHot, kSuperHot };
+constexpr auto words(Priority) {
+  return std::to_array<std::string_view>({"normal", "hot", "super-hot"});
+}
+
 enum class OrderKind : std::uint8_t { kStep, kMove };
 constexpr auto words(OrderKind) {
   return std::to_array<std::string_view>({"step", "move"});

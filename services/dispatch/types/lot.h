@@ -12,6 +12,7 @@
 
 #include "platform/base/result.h"
 #include "services/catalog/hold_kind.h"
+#include "services/dispatch/types/enums.h"
 #include "services/dispatch/types/wafer_past.h"
 #include "services/dispatch/types/words.h"
 #include "stations/model/plant_time.h"
@@ -235,12 +236,6 @@ struct Hold {
   std::optional<HoldCause> cause = std::nullopt;
   bool operator==(const Hold&) const = default;
 };
-
-/// Hot lots go before all others wherever they come.
-enum class Priority : std::uint8_t { kNormal, kHot, kSuperHot };
-constexpr auto words(Priority) {
-  return std::to_array<std::string_view>({"normal", "hot", "super-hot"});
-}
 
 /// An order of the lot's with an unknown outcome, until a person reports it.
 struct OpenQuestion {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "services/dispatch/types/lot.h"
+#include "services/dispatch/types/enums.h"
 #include "services/simulation/config/live_model.h"
 
 namespace cohort::services::simulation {

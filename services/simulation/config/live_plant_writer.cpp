@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "services/simulation/config/time_text.h"
-#include "stations/station_words.h"
+#include "stations/model/ports.h"
 
 namespace cohort::services::simulation {
 namespace {

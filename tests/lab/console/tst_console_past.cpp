@@ -16,6 +16,7 @@
 #include "console/pages/shell/main_window.h"
 #include "console/pages/shell/preferences.h"
 #include "console/pages/timeline/timeline_controller.h"
+#include "program/paths.h"
 
 using namespace cohort;
 using namespace cohort::console;
@@ -35,12 +36,12 @@ struct Demo {
     process.setProcessChannelMode(QProcess::ForwardedErrorChannel);
     process.start(
         program("cohort-demo"),
-        {QStringLiteral("--project"), QStringLiteral(PROJECT), QStringLiteral("--programs"),
-         QCoreApplication::applicationDirPath(), QStringLiteral("--directory"),
-         folder.filePath(QStringLiteral("run")), QStringLiteral("--lots"), QStringLiteral("20"),
-         QStringLiteral("--clock-factor"), QStringLiteral("1200"), QStringLiteral("--kill-site"),
-         QStringLiteral("1"), QStringLiteral("--keep"), QStringLiteral("--no-console"),
-         QStringLiteral("--no-tour")});
+        {QStringLiteral("--project"), QString::fromUtf8(tests::source_path()),
+         QStringLiteral("--programs"), QCoreApplication::applicationDirPath(),
+         QStringLiteral("--directory"), folder.filePath(QStringLiteral("run")),
+         QStringLiteral("--lots"), QStringLiteral("20"), QStringLiteral("--clock-factor"),
+         QStringLiteral("1200"), QStringLiteral("--kill-site"), QStringLiteral("1"),
+         QStringLiteral("--keep"), QStringLiteral("--no-console"), QStringLiteral("--no-tour")});
   }
   ~Demo() {
     process.terminate();

@@ -9,6 +9,7 @@
 #include <QTest>
 
 #include "lab/free_port.h"
+#include "program/paths.h"
 
 namespace cohort::test {
 
@@ -25,7 +26,8 @@ QString read_file(const QString& path) {
 
 ExamplePlant::ExamplePlant(const QString& folder, const std::pair<QString, QString>& change)
     : step_(folder.section('_', 1, 1).toInt()) {
-  const QString source = QStringLiteral(COHORT_SOURCE_DIR "/platform/examples/twenty_questions/");
+  const QString source =
+      QString::fromUtf8(tests::source_path("platform/examples/twenty_questions/"));
   write_plant_file(read_file(source + folder + "/plant.toml"));
   QString table = read_file(source + folder + "/cars.txt");
   if (!change.first.isEmpty()) table.replace(change.first, change.second);

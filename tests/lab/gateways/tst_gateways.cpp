@@ -16,6 +16,7 @@
 #include "lab/free_port.h"
 #include "lab/service_plant.h"
 #include "lab/site_tables.h"
+#include "program/paths.h"
 #include "unit/sensors/modbus_server.h"
 
 using cohort::lab::ServicePlant;
@@ -136,7 +137,7 @@ class TstGateways : public QObject {
     const quint16 port = cohort::test::free_port();
     ServicePlant plant("[gateways.mes]\nport = " + std::to_string(port) + "\n");
     QProcess accounts;
-    accounts.start(COHORT_ACCOUNTS,
+    accounts.start(cohort::tests::source_path("deploy/accounts"),
                    {"add", QString::fromStdString(plant.path("mes-accounts")), "host", "operator"});
     QVERIFY(accounts.waitForFinished() && accounts.exitCode() == 0);
     const QByteArray token = accounts.readAllStandardOutput().trimmed();

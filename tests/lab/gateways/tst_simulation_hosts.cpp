@@ -6,6 +6,7 @@
 #include <fstream>
 
 #include "lab/service_plant.h"
+#include "program/paths.h"
 
 using cohort::lab::ServicePlant;
 using cohort::lab::until;
@@ -57,12 +58,12 @@ class TstSimulationHosts : public QObject {
                             "9",        "--threads",
                             "1"};
     QProcess alone;
-    alone.start(COHORT_PROGRAMS "/cohort", words);
+    alone.start(cohort::tests::build_path("bin/cohort"), words);
     QVERIFY(alone.waitForFinished(120'000));
     QCOMPARE(alone.exitCode(), 0);
 
     QProcess together;
-    together.start(COHORT_PROGRAMS "/cohort", words + QStringList{"--plant"});
+    together.start(cohort::tests::build_path("bin/cohort"), words + QStringList{"--plant"});
     const auto computes = [&plant](int site) {
       return hasChildren(plant.process("cohort-remote-execution", site).processId());
     };

@@ -7,6 +7,7 @@
 
 #include "deploy/driver/station_audit.h"
 #include "lab/service_plant.h"
+#include "program/paths.h"
 #include "stations/station_words.h"
 
 using cohort::lab::LabFab;
@@ -81,7 +82,8 @@ struct Plant : ServicePlant {
         QString(R"(S2F41 W <L <A "%1"> <L <L <A "VEHICLE"> <U1 %2>>>>.)").arg(command).arg(vehicle);
     QProcess secs;
     const int port = port_of("TSC") + cohort::stations::kDataPortOffset;
-    secs.start(COHORT_PROGRAMS "/cohort-secs", {"ask", "--port", QString::number(port), message});
+    secs.start(cohort::tests::build_path("bin/cohort-secs"),
+               {"ask", "--port", QString::number(port), message});
     if (!secs.waitForFinished() || secs.exitCode() != 0) qFatal("the controller does not answer");
   }
   std::vector<std::string> objections() const {

@@ -11,6 +11,7 @@
 #include "lab/console/console_driver.h"
 #include "lab/console/live_plant.h"
 #include "lab/workstations/gateway_plant.h"
+#include "program/paths.h"
 
 using namespace cohort;
 using namespace cohort::console;
@@ -37,7 +38,7 @@ class TstConsoleRemote : public QObject {
         runShell("ip link add name hosts type veth peer name desk; ip link set dev hosts up; "
                  "for n in 3 2 1; do ip address add 192.0.2.$n/24 dev hosts; done"));
     lab::GatewayPlant plant(
-        COHORT_CERTIFICATES,
+        tests::source_path("deploy/certificates"),
         "port = 7402\naddresses = { s1 = '192.0.2.1', s2 = '192.0.2.2', s3 = '192.0.2.3' }");
     for (int site = 1; site <= 3; ++site) plant.start("recorder", site);
     plant.command({"lots", "start", "A", "--count", "2"});

@@ -21,6 +21,7 @@
 #include "lab/console/console_driver.h"
 #include "lab/free_port.h"
 #include "lab/workstations/gateway_plant.h"
+#include "program/paths.h"
 
 using namespace cohort;
 using namespace cohort::console;
@@ -87,8 +88,8 @@ sites = [1, 2]
 class Line : public lab::GatewayPlant {
  public:
   Line()
-      : GatewayPlant(COHORT_CERTIFICATES, fmt::format("port = {}", test::free_port()),
-                     {kLine, {}}) {
+      : GatewayPlant(tests::source_path("deploy/certificates"),
+                     fmt::format("port = {}", test::free_port()), {kLine, {}}) {
     for (const char* service : {"sensors", "charts", "recorder"}) {
       for (const int site : {1, 2}) start(service, site);
     }

@@ -13,6 +13,7 @@
 #include "platform/net/workstation_link.h"
 #include "platform/tools/group_logs.h"
 #include "platform/tools/group_rpc.h"
+#include "program/paths.h"
 #include "services/gate/api.h"
 #include "services/gate/local_reads.h"
 #include "services/gateways/workstation/limits.h"
@@ -324,7 +325,8 @@ class TstWorkstations : public QObject {
   }
 
   const wire::Endpoint gateway_{"127.0.0.1", test::free_port()};
-  lab::GatewayPlant plant_{COHORT_CERTIFICATES, fmt::format("port = {}", gateway_.port)};
+  lab::GatewayPlant plant_{tests::source_path("deploy/certificates"),
+                           fmt::format("port = {}", gateway_.port)};
   net::Runtime runtime_;
 };
 

@@ -4,18 +4,16 @@ cohort_add_test(tst_audit_rows LABEL unit SOURCES tst_audit_rows.cpp DEPS base w
 cohort_add_test(tst_option_rules LABEL unit SOURCES tst_option_rules.cpp DEPS base cli)
 cohort_add_test(tst_cli_show LABEL unit SOURCES tst_cli_show.cpp DEPS base config wire task cli)
 cohort_add_test(tst_history_chart LABEL unit SOURCES tst_history_chart.cpp DEPS base sensors cli)
-cohort_add_test(tst_cli_command_line LABEL unit ALONE
+cohort_add_test(tst_cli_command_line LABEL unit
   SOURCES tst_cli_command_line.cpp
   DEPS base config cli)
-target_compile_definitions(tst_cli_command_line PRIVATE COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 cohort_add_test(tst_retention_reports LABEL unit SOURCES tst_retention_reports.cpp DEPS base config sensors sensors_config stations stations_config retention_client cli)
 cohort_add_test(tst_named_archive LABEL unit SOURCES tst_named_archive.cpp DEPS base sensors cli)
 cohort_add_test(tst_due_dates LABEL unit SOURCES tst_due_dates.cpp DEPS base mini_fab planning dispatch stations cli)
 cohort_add_test(tst_start_list LABEL unit SOURCES tst_start_list.cpp DEPS base mini_fab planning dispatch stations cli)
 cohort_add_test(tst_replications LABEL unit SOURCES tst_replications.cpp DEPS base mini_fab plant_fab simulation simulation_study cli)
 cohort_add_test(tst_best_cases LABEL unit SOURCES tst_best_cases.cpp DEPS base cli)
-cohort_add_test(tst_catalog LABEL unit ALONE SOURCES tst_catalog.cpp DEPS base mini_fab catalog commands dispatch mes_gateway cli)
-target_compile_definitions(tst_catalog PRIVATE COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+cohort_add_test(tst_catalog LABEL unit SOURCES tst_catalog.cpp DEPS base mini_fab catalog commands dispatch mes_gateway cli)
 cohort_add_test(tst_wip_sheet LABEL unit SOURCES tst_wip_sheet.cpp DEPS base dispatch scheduling lot_archive_file wip_sheet)
 cohort_add_test(tst_traveler LABEL unit SOURCES tst_traveler.cpp DEPS base dispatch traveler)
 cohort_add_test(tst_lot_comparison LABEL unit SOURCES tst_lot_comparison.cpp DEPS base cli)

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "platform/base/time_text.h"
+#include "program/paths.h"
 #include "services/alarms/api.h"
 #include "services/catalog/released_texts.h"
 #include "services/catalog/tables.h"
@@ -77,7 +78,7 @@ std::string sample_value(const Field& field) {
 }
 
 QByteArray read_source(const char* path) {
-  QFile file(QStringLiteral(COHORT_SOURCE_DIR "/") + QString::fromLatin1(path));
+  QFile file(tests::source_path(path));
   return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
@@ -352,12 +353,12 @@ class TstCatalog : public QObject {
     const nlohmann::json& document = services::gateways::ApiDocument::get().content();
     const QByteArray expected = QByteArray::fromStdString(format_document(document, 2, "") + "\n");
     if (qEnvironmentVariableIsSet("COHORT_REWRITE")) {
-      QFile file(COHORT_SOURCE_DIR "/docs/reference/openapi.json");
+      QFile file(tests::source_path("docs/reference/openapi.json"));
       QVERIFY(file.open(QIODevice::WriteOnly) && file.write(expected) == expected.size());
       return;
     }
     QVERIFY2(read_source("docs/reference/openapi.json") == expected,
-             "out of date; run: COHORT_REWRITE=1 build/release/bin/tst_catalog");
+             "out of date; run: COHORT_REWRITE=1 build/quick/bin/tst_catalog");
   }
 };
 

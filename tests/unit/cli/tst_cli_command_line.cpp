@@ -8,6 +8,7 @@
 #include <set>
 #include <sstream>
 
+#include "program/paths.h"
 #include "services/cli/simulate/what_if.h"
 
 using namespace cohort;
@@ -308,13 +309,13 @@ class TstCliCommandLine : public QObject {
 
   /// Regenerates the page instead of comparing it if COHORT_REWRITE is set.
   void commandReference_isUpToDate() {
-    const std::string regenerate = "COHORT_REWRITE=1 build/release/bin/tst_cli_command_line";
+    const std::string regenerate = "COHORT_REWRITE=1 build/quick/bin/tst_cli_command_line";
     const QByteArray expected = QByteArray::fromStdString(
         "# Command reference\n\n<!-- Generated; do not edit. To update: " + regenerate +
         " -->\n\nThis page lists the `--help` output of every `cohort` command. "
         "For an introduction, see the [command-line guide](../guide/command-line.md).\n" +
         with_sorted_exclusions(command_reference()));
-    QFile page(COHORT_SOURCE_DIR "/docs/reference/commands.md");
+    QFile page(tests::source_path("docs/reference/commands.md"));
     if (qEnvironmentVariableIsSet("COHORT_REWRITE")) {
       QVERIFY(page.open(QIODevice::WriteOnly));
       QVERIFY(page.write(expected) == expected.size());

@@ -1,8 +1,7 @@
-cohort_add_test(tst_config LABEL unit ALONE
+cohort_add_test(tst_plant_file LABEL unit
   SOURCES tst_plant_file.cpp
   DEPS base config)
-target_compile_definitions(tst_config PRIVATE COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 cohort_add_test(tst_version LABEL unit SOURCES tst_version.cpp DEPS config)
 cohort_add_test(tst_program_flags LABEL unit SOURCES tst_program_flags.cpp DEPS config)
 cohort_add_test(tst_files LABEL unit SOURCES tst_files.cpp DEPS config)
-cohort_add_test(tst_key_aliases LABEL unit ALONE SOURCES tst_key_aliases.cpp DEPS config)
+cohort_add_test(tst_key_aliases LABEL unit SOURCES tst_key_aliases.cpp DEPS config)

@@ -4,6 +4,8 @@
 
 #include <QtTest>
 
+#include "program/paths.h"
+
 using namespace cohort;
 using namespace cohort::config;
 
@@ -157,7 +159,7 @@ void TstPlantFile::retention_has_defaults_and_keys() {
 }
 
 void TstPlantFile::shipped_file_is_good() {
-  const auto file = read_plant_file(COHORT_SOURCE_DIR "/deploy/config/minifab.toml");
+  const auto file = read_plant_file(tests::source_path("deploy/config/minifab.toml"));
   QVERIFY2(file.has_value(), file ? "" : file.error().text.c_str());
   QCOMPARE(file->sites.size(), std::size_t{3});
   QCOMPARE(file->services.size(), std::size_t{11});

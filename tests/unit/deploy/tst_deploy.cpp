@@ -16,7 +16,6 @@
 #include <fstream>
 #include <sstream>
 
-#include "deploy/driver/build_progress.h"
 #include "deploy/driver/child_process.h"
 #include "deploy/driver/interrupt.h"
 #include "deploy/driver/options.h"
@@ -156,6 +155,18 @@ class TstDeploy : public QObject {
     QVERIFY2(text.contains("all         1               24.0 h  30.0 h     +25.0 %"), text.c_str());
     QVERIFY(to_json(record).find("\"forecast_cycle_time_h\": 24.0") != std::string::npos);
   }
+  void report_saysSoIfThePlantFellBehindItsClock() {
+    LotRecord lot = finished_lot("L1");
+    lot.cycle_time_h = 31;
+    RunRecord record = record_of({lot});
+    record.clock_factor = 6000;
+    record.forecast_h["L1"] = 20;
+    QVERIFY(to_text(record).contains("fell behind its clock"));
+    QVERIFY(to_text(record).contains("adds 100 minutes"));
+    QVERIFY(to_json(record).contains("\"fell_behind\": true"));
+    record.forecast_h["L1"] = 28;
+    QVERIFY(!to_text(record).contains("fell behind"));
+  }
   void report_startsWithTheVerdict_andHasColumnHeadings() {
     RunRecord record = record_of({finished_lot("L1"), finished_lot("L2")});
     record.finished = 2;
@@ -178,21 +189,6 @@ class TstDeploy : public QObject {
     record.problems.emplace_back("lot L1 skipped S3");
     QVERIFY(to_text(record).find("PROBLEM: lot L1 skipped S3") != std::string::npos);
     QVERIFY(to_json(record).find("\"passed\": false") != std::string::npos);
-  }
-
-  void buildLog_givesStepsDoneAndTimeLeft() {
-    const auto status = [](const char* text) {
-      std::istringstream log(text);
-      return format_build_progress(parse_build_log(log));
-    };
-    QCOMPARE(status(""), "Building the console");
-    QCOMPARE(status("[0/2 0.0] a\n[7/0 1.0] b\n[x\n"), "Building the console");
-    QCOMPARE(status("[1/90 0.1] a\n"), "Building the console: 1/90 steps");
-    QCOMPARE(status("[1/90 0.1] a\n[30/90 120.5] b\nwarning\n[31/90 1"),
-             "Building the console: 30/90 steps, about 4 min left");
-    QCOMPARE(status("[6/66 60.0] Linking a\n"),
-             "Building the console: 6/66 steps, about 12 min left");
-    QCOMPARE(status("[89/90 400.0] a\n"), "Building the console: 89/90 steps, under 1 min left");
   }
 
   void warmUp_needsARunningBuild_andNeverChangesARequestedLotCount() {

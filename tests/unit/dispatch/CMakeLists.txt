@@ -26,3 +26,5 @@ cohort_add_test(tst_track_out LABEL unit SOURCES tst_track_out.cpp DEPS dispatch
 cohort_add_test(tst_lot_import LABEL unit SOURCES tst_lot_import.cpp DEPS dispatch stations wire base)
 cohort_add_test(tst_private_routes LABEL unit CUT SOURCES tst_private_routes.cpp DEPS dispatch stations wire base)
 cohort_add_test(tst_manual_forecast LABEL unit SOURCES tst_manual_forecast.cpp DEPS planning plant_fab dispatch stations wire base)
+cohort_use_optimized_book(tests-unit-dispatch)
+cohort_move_to_second_tier(slow tst_stored_book)

@@ -30,16 +30,14 @@ cohort_add_test(tst_history_answers LABEL unit
   SOURCES tst_history_answers.cpp
   DEPS history_gateway time_zone sensors task base
   EXTERNAL nlohmann_json::nlohmann_json)
-cohort_add_test(tst_workstation_relay LABEL unit ALONE
+cohort_add_test(tst_workstation_relay LABEL unit
   SOURCES tst_workstation_relay.cpp
   DEPS workstation_relay client wire base)
 cohort_add_test(tst_time_zones LABEL unit
   SOURCES tst_time_zones.cpp
   DEPS history_gateway time_zone base)
-cohort_add_test(tst_metrics LABEL unit ALONE
+cohort_add_test(tst_metrics LABEL unit
   SOURCES tst_metrics.cpp
   DEPS mes_gateway wire base)
-target_compile_definitions(tst_metrics PRIVATE
-  COHORT_ALERT_RULES="${PROJECT_SOURCE_DIR}/deploy/config/prometheus-alerts.yml")
 # Times labelled UTC must not depend on the host's time zone.
 set_property(TEST tst_alarm_notification tst_history_gateway APPEND PROPERTY ENVIRONMENT TZ=JST-9)

@@ -6,6 +6,7 @@
 #include <fstream>
 #include <functional>
 
+#include "program/paths.h"
 #include "services/gateways/mes/metrics.h"
 
 using namespace cohort;
@@ -123,7 +124,9 @@ class TstMetrics : public QObject {
   }
 
   void eachExampleRule_firesForItsFaultAlone() {
-    QCOMPARE(promtool_errors({"check", "rules", COHORT_ALERT_RULES}), QByteArray());
+    QCOMPARE(promtool_errors(
+                 {"check", "rules", tests::source_path("deploy/config/prometheus-alerts.yml")}),
+             QByteArray());
     QJsonArray tests;
     const auto add = [&tests](const char* alert, const std::function<void(PlantMetrics&)>& change) {
       PlantMetrics plant = healthy_plant();
@@ -143,9 +146,10 @@ class TstMetrics : public QObject {
     add("CohortForwardingRejected", [](auto& plant) { plant.sinks[0].set("refused", 4); });
     add("CohortCertificateExpiring",
         [](auto& plant) { plant.sites[0].certificates[0].expires = WallTime{29 * kDay_ns}; });
-    const QJsonObject all{{"rule_files", QJsonArray{COHORT_ALERT_RULES}},
-                          {"evaluation_interval", "5m"},
-                          {"tests", tests}};
+    const QJsonObject all{
+        {"rule_files", QJsonArray{tests::source_path("deploy/config/prometheus-alerts.yml")}},
+        {"evaluation_interval", "5m"},
+        {"tests", tests}};
     const QTemporaryDir folder;
     const QString file = folder.filePath("tests.json");
     std::ofstream(file.toStdString()) << QJsonDocument(all).toJson().toStdString();

@@ -7,4 +7,4 @@ cohort_add_test(tst_store_conversion LABEL unit
   SOURCES legacy_store.cpp legacy_store.h tst_store_conversion.cpp
   DEPS base wire sqlite sensors sensors_sqlite)
 cohort_add_test(tst_store_retention LABEL unit SOURCES tst_store_retention.cpp DEPS base sqlite sensors sensors_sqlite)
-target_compile_definitions(tests-unit-history PRIVATE COHORT_RELEASES="${PROJECT_SOURCE_DIR}/tests/release")
+cohort_move_to_second_tier(slow tst_history_model)

@@ -11,6 +11,7 @@
 #include <csignal>
 #include <set>
 
+#include "program/paths.h"
 #include "sensors/adapters/taken_log.h"
 #include "unit/history/legacy_store.h"
 #include "unit/history/scratch_folder.h"
@@ -119,7 +120,8 @@ class TstStoreConversion : public QObject {
   void recordedStore_isConverted_andItsFilesAreUntouched() {
     QFETCH(QString, commit);
     QFETCH(QString, site);
-    const QString archive = QString(COHORT_RELEASES "/%1/plant.tar.xz").arg(commit);
+    const QString archive =
+        QString(tests::source_path("tests/release/%1/plant.tar.xz")).arg(commit);
     QCOMPARE(QProcess::execute("tar", {"-xf", archive, "-C", folder_->path(), "--no-same-owner",
                                        "--strip-components=2", "data/site-" + site + "/sensors"}),
              0);

@@ -2,9 +2,7 @@ cohort_add_test(tst_clock LABEL unit SOURCES tst_clock.cpp DEPS base net)
 foreach(test tst_frame_decoder tst_handshake tst_paths tst_site_links tst_client_server tst_later_release tst_ring tst_ring_clients)
   cohort_add_test(${test} LABEL unit SOURCES ${test}.cpp DEPS base wire net)
 endforeach()
-cohort_add_test(tst_tls LABEL unit ALONE SOURCES tst_tls.cpp certificates.h DEPS base wire net
+cohort_add_test(tst_tls LABEL unit SOURCES tst_tls.cpp certificates.h DEPS base wire net
                 EXTERNAL OpenSSL::SSL)
-target_compile_definitions(tst_tls PRIVATE COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 cohort_add_test(tst_session_resume LABEL unit SOURCES tst_session_resume.cpp DEPS base wire core net)
-cohort_add_test(tst_certificate_loader LABEL unit ALONE SOURCES tst_certificate_loader.cpp DEPS base net)
-target_compile_definitions(tst_certificate_loader PRIVATE COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+cohort_add_test(tst_certificate_loader LABEL unit SOURCES tst_certificate_loader.cpp DEPS base net)

@@ -7,6 +7,8 @@
 #include <QtTest>
 #include <cstdlib>
 
+#include "program/paths.h"
+
 using namespace cohort;
 using namespace cohort::net;
 
@@ -135,7 +137,7 @@ class TstCertificateLoader : public QObject {
   /// Runs a shell script in the test's folder, with $C set to deploy/certificates.
   bool run(const QString& script) const {
     const QString line = QStringLiteral("set -e; cd %1; C=%2/deploy/certificates; { %3; } >output")
-                             .arg(folder_->path(), QStringLiteral(COHORT_SOURCE_DIR), script);
+                             .arg(folder_->path(), QString::fromUtf8(tests::source_path()), script);
     return std::system(qPrintable(line)) == 0;
   }
   std::string path(const char* name) const { return folder_->filePath(name).toStdString(); }

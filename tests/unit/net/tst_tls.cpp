@@ -10,6 +10,7 @@
 #include <boost/asio/ssl/stream.hpp>
 #include <cstdlib>
 
+#include "program/paths.h"
 #include "unit/net/certificates.h"
 #include "unit/net/drive.h"
 #include "unit/net/links_end.h"
@@ -211,7 +212,7 @@ void TstTls::certificates_renewed_areUsedWithoutARestart() {
 
 void TstTls::revokedSite_losesItsConnections() {
   const auto certificates = [](const QStringList& arguments) {
-    return succeeds(QStringList{COHORT_SOURCE_DIR "/deploy/certificates"} + arguments);
+    return succeeds(QStringList{tests::source_path("deploy/certificates")} + arguments);
   };
   const QString made = first_->path() + "/made";
   QVERIFY(certificates({"plant", made, "minifab", "1", "2"}));
@@ -236,7 +237,7 @@ void TstTls::revokedSite_losesItsConnections() {
 void TstTls::newAuthority_afterARevocation_isAccepted() {
   // In the script, $0 is deploy/certificates, and $1 and $2 are the sites' folders.
   const auto run = [this](const char* script) {
-    const QString certificates = COHORT_SOURCE_DIR "/deploy/certificates";
+    const QString certificates = tests::source_path("deploy/certificates");
     return succeeds({"env", "-C", first_->path(), "sh", "-ec", script, certificates, first_->path(),
                      second_->path()});
   };

@@ -140,3 +140,4 @@ cohort_add_test(tst_figures LABEL unit SOURCES tst_figures.cpp DEPS scheduling d
 cohort_add_test(tst_mqtt_alarms LABEL unit
   SOURCES tst_mqtt_alarms.cpp service_plant.h
   DEPS mini_fab mqtt_gateway alarms_service news_service station_service core client tools stations sensors wire task base)
+cohort_use_optimized_book(tests-unit-services)

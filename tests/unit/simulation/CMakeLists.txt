@@ -16,4 +16,5 @@ cohort_add_test(tst_planner_sheets LABEL unit SOURCES small_fab.h tst_planner_sh
 cohort_add_test(tst_lot_sizes_and_shifts LABEL unit SOURCES small_fab.h tst_lot_sizes_and_shifts.cpp DEPS simulation simulation_config base)
 cohort_add_test(tst_engine_forecast LABEL unit CUT SOURCES tst_engine_forecast.cpp DEPS planning plant_fab simulation base)
 cohort_add_test(tst_generated_plants LABEL unit SOURCES small_fab.h tst_generated_plants.cpp DEPS planning plant_fab simulation simulation_config base)
-target_compile_definitions(tests-unit-simulation PRIVATE COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+cohort_use_optimized_book(tests-unit-simulation)
+cohort_move_to_second_tier(slow tst_generated_plants)

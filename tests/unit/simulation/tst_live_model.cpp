@@ -5,6 +5,7 @@
 
 #include <QtTest>
 
+#include "program/paths.h"
 #include "services/simulation/config/fab_reader.h"
 #include "services/simulation/config/live_lots.h"
 #include "services/simulation/config/live_plant_writer.h"
@@ -18,7 +19,7 @@ class TstLiveModel : public QObject {
   Q_OBJECT
 
   static Fab load(const std::string& path = "tests/bench/small-fab.toml") {
-    const auto read = read_fab(COHORT_SOURCE_DIR "/" + path);
+    const auto read = read_fab(tests::source_path(path));
     if (!read) qFatal("%s", read.error().text.c_str());
     return (*read)->fab;
   }

@@ -1,5 +1,6 @@
 // Goal: spreadsheet exports are parsed correctly, and every error is reported with its location.
 // Method: parse small tables in each common format.
+#include "program/paths.h"
 #include "services/simulation/config/fab_writer.h"
 #include "services/simulation/sheets/planner_sheets.h"
 #include "unit/simulation/small_fab.h"
@@ -272,9 +273,9 @@ class TestPlannerSheets : public QObject {
   }
 
   void workbookAndCapitalizedFiles_giveTheSameFab() {
-    const auto csv = read_folder(COHORT_SOURCE_DIR "/tests/unit/simulation/sample_sheets");
+    const auto csv = read_folder(cohort::tests::source_path("tests/unit/simulation/sample_sheets"));
     const auto workbook =
-        read_folder(COHORT_SOURCE_DIR "/tests/unit/simulation/sample_sheets.xlsx");
+        read_folder(cohort::tests::source_path("tests/unit/simulation/sample_sheets.xlsx"));
     QVERIFY(csv && workbook);
     const auto expected = read_sheets(*csv);
     QVERIFY(expected);

@@ -1,6 +1,7 @@
 #include "unit/stations/mini_fab.h"
 
 #include "platform/base/assert.h"
+#include "program/paths.h"
 #include "stations/config/fab_file.h"
 
 namespace cohort::test {
@@ -8,7 +9,7 @@ namespace cohort::test {
 namespace {
 
 stations::PlantModel shipped(const char* file) {
-  auto model = stations::read_plant_model(std::string(COHORT_SOURCE_DIR "/deploy/config/") + file);
+  auto model = stations::read_plant_model(std::string(tests::source_path("deploy/config/")) + file);
   COHORT_ASSERT(model.has_value(), "the shipped plant files are good");
   return std::move(*model);
 }

@@ -2,6 +2,7 @@
 // Method: run the real host against a scripted tool in virtual time.
 #include <QtTest>
 
+#include "program/paths.h"
 #include "unit/stations/tool_bench.h"
 
 using namespace cohort;
@@ -40,7 +41,7 @@ steps.accept = [{ send = 'S2F41 W <L <A "ACCEPT"> <U1 {port}>>' }]
 )";
 
 std::string shipped_profile(const std::string& name) {
-  return read_profile_file(COHORT_SOURCE_DIR "/deploy/config/profiles/" + name + ".toml")
+  return read_profile_file(tests::source_path("deploy/config/profiles/") + name + ".toml")
       .value()
       .text;
 }

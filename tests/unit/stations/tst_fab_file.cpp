@@ -8,6 +8,7 @@
 #include <fstream>
 #include <sstream>
 
+#include "program/paths.h"
 #include "stations/model/limits.h"
 #include "unit/stations/mini_fab.h"
 
@@ -18,7 +19,7 @@ namespace {
 
 std::string shipped(const char* name) {
   std::ostringstream text;
-  text << std::ifstream(std::string(COHORT_SOURCE_DIR "/deploy/config/") + name).rdbuf();
+  text << std::ifstream(std::string(tests::source_path("deploy/config/")) + name).rdbuf();
   return text.str();
 }
 

@@ -2,6 +2,7 @@
 // mistake gives one error. Method: edits of the shipped example.
 #include <QtTest>
 
+#include "program/paths.h"
 #include "stations/config/fab_file.h"
 #include "stations/model/check.h"
 #include "stations/model/limits.h"
@@ -19,7 +20,7 @@ const Edit kConnectCoater{"\"coater\"\nmanual = true",
                           "\"coater\"\naddress = '127.0.0.1'\nport = 5000"};
 
 Result<FabFile> parse_example(const std::vector<Edit>& edits = {}) {
-  QFile file(COHORT_SOURCE_DIR "/deploy/config/manual-line.toml");
+  QFile file(tests::source_path("deploy/config/manual-line.toml"));
   if (!file.open(QIODevice::ReadOnly)) qFatal("cannot read the example");
   QString text = QString::fromUtf8(file.readAll());
   for (const auto& [from, to] : edits) {

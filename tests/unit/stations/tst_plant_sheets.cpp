@@ -6,6 +6,7 @@
 #include <fstream>
 #include <iterator>
 
+#include "program/paths.h"
 #include "services/plant_sheets/converter.h"
 #include "unit/table_files/sample_workbook.h"
 
@@ -68,7 +69,7 @@ SheetFiles load_sheet_folder(const std::filesystem::path& folder) {
 }
 
 SheetFiles example_sheets() {
-  return load_sheet_folder(COHORT_SOURCE_DIR "/deploy/config/diode-line");
+  return load_sheet_folder(tests::source_path("deploy/config/diode-line"));
 }
 
 void replace_first(std::string& text, std::string_view from, std::string_view to) {

@@ -11,6 +11,7 @@
 #include <set>
 #include <sstream>
 
+#include "program/paths.h"
 #include "stations/config/profile_keywords.h"
 #include "stations/model/limits.h"
 
@@ -176,7 +177,7 @@ QString fault_of(const std::string& text) {
 
 std::string text_of_file(const std::string& path) {
   std::ostringstream text;
-  text << std::ifstream(COHORT_SOURCE_DIR "/" + path).rdbuf();
+  text << std::ifstream(tests::source_path(path)).rdbuf();
   return text.str();
 }
 
@@ -426,12 +427,12 @@ class TstProfileFile : public QObject {
   }
   void shippedProfiles_areValid() {
     QFETCH(QString, file);
-    const auto read = read_profile_file(COHORT_SOURCE_DIR "/" + file.toStdString());
+    const auto read = read_profile_file(tests::source_path(file.toStdString()));
     QVERIFY2(read.has_value(), read ? "" : read.error().text.c_str());
   }
 
   void shippedCohortProfile_matchesBuiltIn() {
-    const auto file = read_profile_file(COHORT_SOURCE_DIR "/deploy/config/profiles/cohort.toml");
+    const auto file = read_profile_file(tests::source_path("deploy/config/profiles/cohort.toml"));
     QVERIFY2(file.has_value(), file ? "" : file.error().text.c_str());
     QVERIFY(file->profile == cohort_profile());
   }

@@ -5,6 +5,7 @@
 #include <fstream>
 
 #include "platform/base/rng.h"
+#include "program/paths.h"
 #include "stations/host/job_scope.h"
 #include "stations/host/parameters.h"
 #include "stations/model/limits.h"
@@ -124,7 +125,7 @@ class TstStepNotation : public QObject {
   }
 
   void manualExamples_areValid() {
-    QFile page(COHORT_SOURCE_DIR "/docs/formats/tool-conversations.md");
+    QFile page(tests::source_path("docs/formats/tool-conversations.md"));
     QVERIFY(page.open(QIODevice::ReadOnly));
     const QStringList examples = QString::fromUtf8(page.readAll()).split("```toml").mid(1);
     QVERIFY(!examples.empty());

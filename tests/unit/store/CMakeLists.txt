@@ -8,3 +8,4 @@ cohort_add_test(tst_store_crash LABEL unit
 
 cohort_add_test(tst_space_watch LABEL unit SOURCES tst_space_watch.cpp DEPS base store)
 cohort_add_test(tst_sqlite_connection LABEL unit SOURCES tst_sqlite_connection.cpp DEPS base sqlite)
+cohort_move_to_second_tier(slow tst_store_crash)

@@ -27,7 +27,6 @@ cohort_add_test(
 # What each call costs: docs/costs.md. A new tool is measured by a new file costs_of_NAME.cpp.
 file(GLOB costs CONFIGURE_DEPENDS costs/costs_of_*.cpp)
 cohort_add_test(
-  tst_costs LABEL unit ALONE
+  tst_costs LABEL unit
   SOURCES costs/tst_costs.cpp costs/cost_table.cpp costs/cost_table.h costs/cost_book.h costs/cost_house.h ${costs}
   DEPS news_service tidy_checks tools client core wire task base)
-target_compile_definitions(tst_costs PRIVATE COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")

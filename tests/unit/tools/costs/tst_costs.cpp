@@ -8,6 +8,7 @@
 #include <sstream>
 
 #include "cost_table.h"
+#include "program/paths.h"
 #include "tidy/public_calls.h"
 
 using namespace cohort;
@@ -35,7 +36,7 @@ std::string function_of(const std::string& call) {
 class TstCosts : public QObject {
   Q_OBJECT
 
-  const std::filesystem::path root_{COHORT_SOURCE_DIR};
+  const std::filesystem::path root_{tests::source_path()};
   CostBook small_{2};
   CostBook large_{4};
   std::map<std::string, CostRow> rows_;
