@@ -9,8 +9,8 @@ add_program_group(cohort-services cohortd cohort-alarms cohort-charts cohort-clo
   cohort-processing cohort-recorder cohort-remote-execution cohort-scheduling cohort-sensors cohort-transport)
 add_program_group(cohort-gateways cohort-alarm-notification cohort-history-forwarding cohort-history-gateway cohort-mes-gateway
   cohort-mqtt-gateway cohort-workstation-gateway)
-add_program_group(cohort-line cohort-services cohort cohort-console)
+add_program_group(cohort-line cohort-services cohort)
 # deploy/demo starts its lots after the first of these two groups.
 add_program_group(cohort-plant-first cohort-services cohort-station cohort-demo)
-add_program_group(cohort-plant-tools cohort cohort-check cohort-console)
-add_program_group(cohort-plant cohort-plant-first cohort-plant-tools cohort-gateways cohort-plan)
+add_program_group(cohort-plant-tools cohort-check cohort-console)
+add_program_group(cohort-plant cohort-plant-first cohort-plant-tools cohort-gateways cohort cohort-plan)

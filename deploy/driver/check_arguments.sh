@@ -31,7 +31,7 @@ check_arguments() {
   declare -gA values=()
   shift
   for argument; do
-    [[ $argument != -h && $argument != --help ]] || { sed 's|^Usage: cohort-demo|Usage: deploy/demo|' "$help"; exit 0; }
+    [[ $argument != -h && $argument != --help ]] || { sed "s|^Usage: cohort-demo|Usage: deploy/demo|; s|build/release|build/${COHORT_PRESET:-quick}|" "$help"; exit 0; }
   done
   while read -r option type _; do types[$option]=${type%%=*}; done < <(grep '^  --' "$help")
   while (($#)); do

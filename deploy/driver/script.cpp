@@ -98,7 +98,7 @@ task::Task<Result<void>> Script::warm_up() {
   }
   warm_up_s_ = elapsed_s();
   next_kill_s_ = warm_up_s_;
-  terminal_.say("Build finished. Starting the week's lots.");
+  terminal_.say("The console is built. Starting the week's lots.");
   co_return Result<void>();
 }
 

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Goal: deploy/cohort and deploy/line build only what they need, and the parts of `cohort` give the same results as the whole.
 Method: a copy of deploy/ runs the real programs; a stand-in for deploy/build records the targets that were asked for."""
+import os
 import shlex
 import shutil
 import signal
@@ -88,8 +89,20 @@ class FirstUse(unittest.TestCase):
     def test_line_runs_own_sheets_and_starts_again(self):
         (self.folder / "our flow.csv").write_text("Step,Equipment,Minutes\n10,WB1,30\n20,TUBE2,120\n")
         self.assertIn("tools 2", self.run_line("our flow.csv"))
-        self.assertEqual(self.take_targets(), ["cohort-models", "cohort-line"])
+        self.assertEqual(self.take_targets(), ["cohort-models", "cohort-line", "cohort-console"])
         self.assertIn("already matches the sheets", self.run_line("our flow.csv"))
+
+    def test_line_starts_before_the_console_is_built(self):
+        programs = self.folder / "build/quick/bin"
+        programs.unlink()
+        programs.mkdir()
+        for name in ("cohort", "cohort-models"):
+            (programs / name).symlink_to(Path(sys.argv[1]).resolve() / name)
+        # The console's build ends only when the test writes to this pipe.
+        os.mkfifo(self.folder / "pipe")
+        (self.folder / "deploy/build").write_text('#!/bin/sh\n[ "$4" != cohort-console ] || exec cat pipe\n')
+        self.run_line()
+        (self.folder / "pipe").write_text("")
 
     def test_line_never_converts_other_sheets_into_an_existing_plant(self):
         self.run_line()
