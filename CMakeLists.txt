@@ -73,7 +73,6 @@ endif()
 
 enable_testing()
 include(Tests)
-find_package(Eigen3 3.4 REQUIRED NO_MODULE)
 find_package(nlohmann_json REQUIRED)
 find_library(COHORT_ARGON2 argon2 REQUIRED)  # Debian's package has no file for CMake
 find_library(COHORT_ZINT zint REQUIRED)  # Debian 12 has no usable file for CMake

@@ -70,7 +70,7 @@ inline constexpr const char* kRetentionShort = "history.retention";
 
 struct ClientOptions {
   /// Callback that sends a user's change to the given group entry. The change is routed through the
-  /// operators service if the plant has one (services/gate/service_call.h).
+  /// operators service if the plant has one (services/clients/operators/service_call.h).
   using SendChange =
       std::function<task::Task<Result<wire::Message>>(std::uint8_t entry, wire::Message change)>;
 

@@ -301,9 +301,9 @@ class Equipment {
   /// recipe's name: compares, gives it the body if it has another one or none, and compares again.
   /// What was compared before is not asked again as long as the station's recipes have not changed.
   /// A body belongs to its tool: whether it may be given one is for the caller to decide
-  /// (services/station_service/approved_recipe.h). Errors: kInvalidArgument (it does not take it:
-  /// why), kRefused (it manages no recipes at all, which is asked once: why), kClosed, kTimedOut,
-  /// kLimit; safe to repeat.
+  /// (services/running/station_service/approved_recipe.h). Errors: kInvalidArgument (it does not
+  /// take it: why), kRefused (it manages no recipes at all, which is asked once: why), kClosed,
+  /// kTimedOut, kLimit; safe to repeat.
   virtual void hold_recipe(const std::string& name, const std::string& body,
                            std::function<void(Result<void>)> done) = 0;
   /// The body that the station holds under that name; empty: none. Errors: kRefused (it manages no

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "common.h"
-#include "services/dispatch_rules/fab.h"
+#include "services/plant_book/dispatching/fab.h"
 #include "stations/model/limits.h"
 #include "stations/model/plant_model.h"
 #include "stations/model/station_model.h"

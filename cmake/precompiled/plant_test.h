@@ -2,7 +2,7 @@
 #pragma once
 
 #include "services.h"
-#include "services/planning/offline_plant.h"
-#include "services/scheduling/member/service.h"
+#include "services/planning/forecast/offline_plant.h"
+#include "services/running/scheduling/member/service.h"
 #include "test.h"
 #include "unit/services/service_plant.h"

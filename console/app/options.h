@@ -4,7 +4,7 @@
 #include <QString>
 #include <optional>
 
-#include "services/cli/history/api.h"
+#include "services/programs/cli/history/api.h"
 
 namespace cohort::console {
 

@@ -6,11 +6,11 @@
 #include <array>
 
 #include "platform/tools/news.h"
-#include "services/emulsion/api.h"
-#include "services/processing/api.h"
-#include "services/remote_execution/api.h"
-#include "services/scheduling/api.h"
-#include "services/transport/api.h"
+#include "services/clients/emulsion/api.h"
+#include "services/clients/processing/api.h"
+#include "services/clients/remote_execution/api.h"
+#include "services/clients/scheduling/api.h"
+#include "services/clients/transport/api.h"
 
 namespace cohort::deploy {
 namespace {

@@ -8,15 +8,15 @@
 
 #include "platform/base/feature_table.h"
 #include "platform/tools/plant_level.h"
-#include "services/alarms/api.h"
-#include "services/emulsion/api.h"
-#include "services/gate/api.h"
-#include "services/news/api.h"
-#include "services/planning/forecast.h"
-#include "services/processing/api.h"
-#include "services/scheduling/api.h"
-#include "services/station_service/api.h"
-#include "services/transport/api.h"
+#include "services/clients/alarms/api.h"
+#include "services/clients/emulsion/api.h"
+#include "services/clients/news/api.h"
+#include "services/clients/operators/api.h"
+#include "services/clients/processing/api.h"
+#include "services/clients/scheduling/api.h"
+#include "services/clients/station_service/api.h"
+#include "services/clients/transport/api.h"
+#include "services/planning/forecast/forecast.h"
 
 namespace cohort::deploy {
 namespace {

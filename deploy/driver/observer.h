@@ -15,7 +15,7 @@
 #include "platform/config/plant_file.h"
 #include "platform/task/task.h"
 #include "platform/tools/news.h"
-#include "services/dispatch/types/command.h"
+#include "services/plant_book/types/command.h"
 
 namespace cohort::deploy {
 

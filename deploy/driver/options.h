@@ -30,7 +30,7 @@ struct Options {
   std::uint16_t port_offset = 0;  ///< added to every port of the plant file
   bool finds_ports = true;        ///< if a port is taken, adds a number that makes all of them free
   bool kills = true;              ///< a plant of the user's own only on request
-  std::string kill_at = "after-start";  ///< phase of services/station_service/protocol.h
+  std::string kill_at = "after-start";  ///< phase of services/clients/station_service/protocol.h
   SiteId kill_site{3};
   double kill_every_s = 0;        ///< a kill after the other all the time; 0: two kills in the run
   std::uint32_t timeout_s = 300;  ///< wall time for the lots to finish

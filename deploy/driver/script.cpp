@@ -5,7 +5,7 @@
 #include <fstream>
 #include <utility>
 
-#include "services/emulsion/api.h"
+#include "services/clients/emulsion/api.h"
 
 namespace cohort::deploy {
 namespace {

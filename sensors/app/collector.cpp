@@ -8,7 +8,7 @@
 #include "platform/client/adapters/loop.h"
 #include "platform/tools/news.h"
 #include "sensors/api.h"
-#include "services/news/api.h"
+#include "services/clients/news/api.h"
 #include "stations/station_words.h"
 
 namespace cohort::sensors {

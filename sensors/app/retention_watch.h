@@ -10,7 +10,7 @@
 #include "platform/base/ids.h"
 #include "platform/wire/message.h"
 #include "sensors/store/store.h"
-#include "services/news/api.h"
+#include "services/clients/news/api.h"
 
 namespace cohort::sensors {
 

@@ -22,9 +22,9 @@
 #include "sensors/intake/outbox.h"
 #include "sensors/protocol/members.h"
 #include "sensors/store/removal.h"
-#include "services/gate/gate.h"
-#include "services/gate/seal.h"
-#include "services/member/service_member.h"
+#include "services/clients/authorization/gate.h"
+#include "services/clients/authorization/seal.h"
+#include "services/running/member/service_member.h"
 
 namespace cohort::sensors {
 

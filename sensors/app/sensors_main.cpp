@@ -16,7 +16,7 @@
 #include "sensors/config/modbus_file.h"
 #include "sensors/config/store_file.h"
 #include "sensors/config/store_limits.h"
-#include "services/app/member_main.h"
+#include "services/programs/app/member_main.h"
 #include "stations/config/fab_file.h"
 #include "stations/config/profile_file.h"
 

@@ -4,6 +4,3 @@ cohort_add_library(reconcile LAYER reconcile
     swinging_door.cpp swinging_door.h
   DEPS base
   EXTERNAL fmt::fmt)
-
-# Separate, because Eigen takes long to compile and the services do not need it.
-cohort_add_library(balances LAYER reconcile SOURCES balances.cpp balances.h DEPS reconcile EXTERNAL Eigen3::Eigen)

@@ -1,5 +1,5 @@
 /// Names of the dispatch rules, as used in plant files and commands. The rules are described in
-/// services/dispatch/rules/rules.h.
+/// services/plant_book/rules/rules.h.
 #pragma once
 
 #include <array>

@@ -17,11 +17,11 @@
 #include <utility>
 #include <vector>
 
-#include "services/planning/forecast_methods.h"
-#include "services/simulation/config/fab_reader.h"
-#include "services/simulation/config/live_lots.h"
-#include "services/simulation/engine.h"
-#include "services/simulation/tables/smt2020.h"
+#include "services/planning/forecast/forecast_methods.h"
+#include "services/planning/simulation/config/fab_reader.h"
+#include "services/planning/simulation/config/live_lots.h"
+#include "services/planning/simulation/engine.h"
+#include "services/planning/simulation/tables/smt2020.h"
 
 namespace {
 

@@ -12,11 +12,11 @@
 #include <vector>
 
 #include "platform/base/rng.h"
-#include "services/dispatch/dispatch_list.h"
-#include "services/dispatch/plant_book.h"
-#include "services/dispatch/report.h"
-#include "services/dispatch/rules/model_change.h"
-#include "services/dispatch/types/limits.h"
+#include "services/plant_book/dispatch_list.h"
+#include "services/plant_book/plant_book.h"
+#include "services/plant_book/report.h"
+#include "services/plant_book/rules/model_change.h"
+#include "services/plant_book/types/limits.h"
 
 namespace {
 

@@ -9,10 +9,10 @@
 #include <utility>
 
 #include "platform/wire/message_fields.h"
-#include "services/dispatch/rules/wafers.h"
-#include "services/dispatch/types/limits.h"
-#include "services/scheduling/adapters/lot_archive_file.h"
-#include "services/scheduling/queries/trace_answers.h"
+#include "services/plant_book/rules/wafers.h"
+#include "services/plant_book/types/limits.h"
+#include "services/running/scheduling/adapters/lot_archive_file.h"
+#include "services/running/scheduling/queries/trace_answers.h"
 
 namespace {
 

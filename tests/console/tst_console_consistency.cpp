@@ -44,7 +44,7 @@
 #include "console/pages/style/theme.h"
 #include "console/pages/timeline/timeline_controller.h"
 #include "console/window_fixture.h"
-#include "services/recorder/limits.h"
+#include "services/clients/recorder/limits.h"
 
 using namespace cohort::console;
 using namespace cohort::console::fixture;

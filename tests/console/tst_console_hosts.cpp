@@ -21,7 +21,7 @@
 #include "console/pages/style/theme.h"
 #include "console/window_fixture.h"
 #include "console/workloads.h"
-#include "services/news/api.h"
+#include "services/clients/news/api.h"
 
 using namespace cohort::console;
 using namespace cohort::console::fixture;

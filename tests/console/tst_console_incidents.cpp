@@ -17,8 +17,8 @@
 #include "console/models/shell/screen_notes.h"
 #include "console/plant_fixture.h"
 #include "program/paths.h"
-#include "services/alarms/api.h"
-#include "services/news/api.h"
+#include "services/clients/alarms/api.h"
+#include "services/clients/news/api.h"
 
 using namespace cohort::console;
 using namespace cohort::console::fixture;

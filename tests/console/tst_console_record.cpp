@@ -8,9 +8,9 @@
 
 #include "console/bridge/convert/plant_reading.h"
 #include "console/bridge/history/station_states.h"
-#include "services/news/api.h"
-#include "services/news/service/service.h"
-#include "services/recorder/service.h"
+#include "services/clients/news/api.h"
+#include "services/running/news/service.h"
+#include "services/running/recorder/service.h"
 #include "unit/services/memory_shelf.h"
 #include "unit/services/service_plant.h"
 

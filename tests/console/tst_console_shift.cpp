@@ -12,7 +12,7 @@
 #include "console/pages/style/theme.h"
 #include "console/pages/timeline/timeline_controller.h"
 #include "console/window_fixture.h"
-#include "services/shift/sheet.h"
+#include "services/clients/shift/sheet.h"
 
 using namespace cohort::console;
 using namespace cohort::console::fixture;

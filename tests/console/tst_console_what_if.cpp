@@ -5,7 +5,7 @@
 
 #include "console/bridge/convert/fab_conversion.h"
 #include "console/bridge/history/what_if_runs.h"
-#include "services/planning/offline_plant.h"
+#include "services/planning/forecast/offline_plant.h"
 #include "unit/stations/mini_fab.h"
 
 using namespace cohort;

@@ -10,7 +10,7 @@
 #include "console/models/state/host_names.h"
 #include "console/plant_fixture.h"
 #include "program/paths.h"
-#include "services/news/api.h"
+#include "services/clients/news/api.h"
 
 using namespace cohort::console;
 using namespace cohort::console::fixture;

@@ -1,14 +1,14 @@
 // Goal: a past moment on the console is the plant as the record has it.
 // Method: a few entries written as a recording; the console's own reader and fold.
-#include "services/cli/console_recording.h"
+#include "services/programs/cli/console_recording.h"
 
 #include <QtTest>
 
 #include "console/models/feed/recording.h"
 #include "console/models/feed/state_builder.h"
-#include "services/news/api.h"
-#include "services/recorder/api.h"
-#include "services/recorder/record_state.h"
+#include "services/clients/news/api.h"
+#include "services/clients/recorder/api.h"
+#include "services/running/recorder/record_state.h"
 
 using namespace cohort;
 using wire::Message;

@@ -7,10 +7,10 @@
 #include <fstream>
 #include <system_error>
 
-#include "services/alarms/api.h"
-#include "services/emulsion/api.h"
-#include "services/scheduling/api.h"
-#include "services/station_service/protocol.h"
+#include "services/clients/alarms/api.h"
+#include "services/clients/emulsion/api.h"
+#include "services/clients/scheduling/api.h"
+#include "services/clients/station_service/protocol.h"
 #include "tests/drills/own_network.h"
 
 namespace cohort::drills {

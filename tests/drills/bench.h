@@ -10,7 +10,7 @@
 #include "deploy/driver/observer.h"
 #include "deploy/driver/options.h"
 #include "platform/task/task.h"
-#include "services/scheduling/api.h"
+#include "services/clients/scheduling/api.h"
 
 namespace cohort::drills {
 

@@ -10,9 +10,9 @@
 #include <utility>
 
 #include "platform/base/assert.h"
-#include "services/dispatch/book/book_codec.h"
-#include "services/dispatch/plant_book.h"
-#include "services/dispatch/types/limits.h"
+#include "services/plant_book/plant_book.h"
+#include "services/plant_book/state/book_codec.h"
+#include "services/plant_book/types/limits.h"
 
 namespace cohort::test {
 

@@ -1,6 +1,6 @@
 // Links that carry nothing for a while: between sites, and between a service and a station.
-#include "services/emulsion/api.h"
-#include "services/scheduling/api.h"
+#include "services/clients/emulsion/api.h"
+#include "services/clients/scheduling/api.h"
 #include "tests/drills/drill.h"
 #include "tests/drills/own_network.h"
 

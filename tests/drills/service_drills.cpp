@@ -1,8 +1,8 @@
 // Members of services die.
 #include "platform/tools/news.h"
-#include "services/alarms/api.h"
-#include "services/emulsion/api.h"
-#include "services/scheduling/api.h"
+#include "services/clients/alarms/api.h"
+#include "services/clients/emulsion/api.h"
+#include "services/clients/scheduling/api.h"
 #include "tests/drills/drill.h"
 
 namespace cohort::drills {

@@ -8,10 +8,10 @@
 #include "platform/store/sqlite/sqlite_store.h"
 #include "platform/tools/transfer_image.h"
 #include "platform/wire/byte_fields.h"
-#include "services/dispatch/book/book_codec.h"
-#include "services/scheduling/api.h"
-#include "services/scheduling/state/journal.h"
-#include "services/scheduling/state/log_records.h"
+#include "services/clients/scheduling/api.h"
+#include "services/plant_book/state/book_codec.h"
+#include "services/running/scheduling/state/journal.h"
+#include "services/running/scheduling/state/log_records.h"
 #include "stations/config/fab_file.h"
 
 namespace cohort::drills {

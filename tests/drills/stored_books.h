@@ -3,7 +3,7 @@
 
 #include "platform/base/result.h"
 #include "platform/config/plant_file.h"
-#include "services/dispatch/book/book.h"
+#include "services/plant_book/state/book.h"
 
 namespace cohort::drills {
 

@@ -1,9 +1,9 @@
 // Drills with a third-party tool: the etcher in tests/peers, which deletes each job on completion.
 #include <signal.h>
 
-#include "services/processing/api.h"
-#include "services/scheduling/api.h"
-#include "services/transport/api.h"
+#include "services/clients/processing/api.h"
+#include "services/clients/scheduling/api.h"
+#include "services/clients/transport/api.h"
 #include "tests/drills/drill.h"
 #include "tests/drills/wafer_logs.h"
 

@@ -2,8 +2,8 @@
 #include <algorithm>
 
 #include "fuzz/target.h"
-#include "services/simulation/sheets/planner_sheets.h"
-#include "services/simulation/tables/smt2020.h"
+#include "services/planning/simulation/sheets/planner_sheets.h"
+#include "services/planning/simulation/tables/smt2020.h"
 
 namespace cohort::fuzz {
 namespace {

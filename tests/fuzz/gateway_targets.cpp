@@ -7,14 +7,14 @@
 #include "sensors/config/time_server_file.h"
 #include "sensors/forward/wafer_label.h"
 #include "sensors/zone/time_zone.h"
-#include "services/gateways/adapters/http_target.h"
-#include "services/gateways/config/gateway_file.h"
-#include "services/gateways/forwarding/sink_table.h"
-#include "services/gateways/history/influxql.h"
-#include "services/gateways/history/series.h"
-#include "services/gateways/mes/api_document.h"
-#include "services/gateways/notification/notice_table.h"
-#include "services/gateways/workstation/relay.h"
+#include "services/running/gateways/adapters/http_target.h"
+#include "services/running/gateways/config/gateway_file.h"
+#include "services/running/gateways/forwarding/sink_table.h"
+#include "services/running/gateways/history/influxql.h"
+#include "services/running/gateways/history/series.h"
+#include "services/running/gateways/mes/api_document.h"
+#include "services/running/gateways/notification/notice_table.h"
+#include "services/running/gateways/workstation/relay.h"
 
 namespace cohort::fuzz {
 

@@ -8,8 +8,8 @@
 #include "sensors/import/import_plan.h"
 #include "sensors/import/layout.h"
 #include "sensors/table/line_reader.h"
-#include "services/cli/wip/wip_sheet.h"
-#include "services/plant_sheets/converter.h"
+#include "services/planning/plant_sheets/converter.h"
+#include "services/programs/cli/wip/wip_sheet.h"
 #include "unit/table_files/sample_workbook.h"
 
 namespace cohort::fuzz {

@@ -20,7 +20,7 @@
 #include "sensors/adapters/sqlite_store.h"
 #include "sensors/forward/adapters/sinks.h"
 #include "sensors/zone/time_zone.h"
-#include "services/gateways/history/answers.h"
+#include "services/running/gateways/history/answers.h"
 
 namespace {
 

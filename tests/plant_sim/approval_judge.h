@@ -5,7 +5,7 @@
 #include <set>
 #include <vector>
 
-#include "services/scheduling/api.h"
+#include "services/clients/scheduling/api.h"
 #include "tests/plant_sim/context.h"
 
 namespace cohort::plant_sim {

@@ -1,7 +1,7 @@
 #include "tests/plant_sim/chart_judge.h"
 
 #include "sensors/runs/run_record.h"
-#include "services/scheduling/api.h"
+#include "services/clients/scheduling/api.h"
 
 namespace cohort::plant_sim {
 namespace {

@@ -3,7 +3,7 @@
 /// for this chart, whose station does not exist; ChartWaitJudge checks the waits.
 #pragma once
 
-#include "services/charts/api.h"
+#include "services/clients/charts/api.h"
 #include "tests/plant_sim/chart_wait_judge.h"
 #include "tests/plant_sim/people.h"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "sensors/runs/run_record.h"
-#include "services/charts/api.h"
+#include "services/clients/charts/api.h"
 
 namespace cohort::plant_sim {
 namespace {

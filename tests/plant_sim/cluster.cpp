@@ -1,7 +1,7 @@
 #include "tests/plant_sim/cluster.h"
 
-#include "services/remote_execution/api.h"
-#include "services/scheduling/api.h"
+#include "services/clients/remote_execution/api.h"
+#include "services/clients/scheduling/api.h"
 
 namespace cohort::plant_sim {
 

@@ -1,7 +1,7 @@
 #include "tests/plant_sim/command_judge.h"
 
 #include "platform/base/feature_table.h"
-#include "services/scheduling/api.h"
+#include "services/clients/scheduling/api.h"
 
 namespace cohort::plant_sim {
 

@@ -2,9 +2,9 @@
 
 #include <limits>
 
-#include "services/dispatch/consequence.h"
-#include "services/dispatch/rules/wafers.h"
-#include "services/dispatch/types/limits.h"
+#include "services/plant_book/consequence.h"
+#include "services/plant_book/rules/wafers.h"
+#include "services/plant_book/types/limits.h"
 #include "stations/model/limits.h"
 #include "tests/plant_sim/litho_flow.h"
 #include "tests/plant_sim/models.h"

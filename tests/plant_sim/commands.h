@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "services/dispatch/types/command.h"
+#include "services/plant_book/types/command.h"
 #include "tests/plant_sim/context.h"
 
 namespace cohort::plant_sim {

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "platform/sim/world.h"
-#include "services/dispatch/book/book.h"
+#include "services/plant_book/state/book.h"
 #include "tests/plant_sim/random.h"
 #include "tests/plant_sim/run.h"
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <utility>
 
-#include "services/dispatch/types/command.h"
+#include "services/plant_book/types/command.h"
 
 namespace cohort::plant_sim {
 

@@ -1,6 +1,6 @@
 // Faults for plants with dialects. Each one waits until a tool is busy with one of the plant's
 // jobs.
-#include "services/station_service/api.h"
+#include "services/clients/station_service/api.h"
 #include "tests/plant_sim/faults.h"
 
 namespace cohort::plant_sim {

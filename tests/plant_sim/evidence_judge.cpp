@@ -3,7 +3,7 @@
 #include <cmath>
 
 #include "platform/base/feature_table.h"
-#include "services/station_service/api.h"
+#include "services/clients/station_service/api.h"
 #include "tests/plant_sim/tracked_wafer.h"
 
 namespace cohort::plant_sim {

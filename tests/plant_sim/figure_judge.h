@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "services/scheduling/api.h"
+#include "services/clients/scheduling/api.h"
 #include "tests/plant_sim/floor.h"
 
 namespace cohort::plant_sim {

@@ -1,6 +1,6 @@
 #include "tests/plant_sim/floor.h"
 
-#include "services/dispatch/rules/wafers.h"
+#include "services/plant_book/rules/wafers.h"
 
 namespace cohort::plant_sim {
 

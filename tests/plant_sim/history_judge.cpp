@@ -1,7 +1,7 @@
 #include "tests/plant_sim/history_judge.h"
 
 #include "platform/base/feature_table.h"
-#include "services/dispatch/types/hold_facts.h"
+#include "services/plant_book/types/hold_facts.h"
 #include "tests/plant_sim/users.h"
 
 namespace cohort::plant_sim {

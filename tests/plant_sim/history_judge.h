@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "services/scheduling/api.h"
+#include "services/clients/scheduling/api.h"
 #include "tests/plant_sim/tracked_wafer.h"
 
 namespace cohort::plant_sim {

@@ -7,7 +7,7 @@
 #include <ranges>
 
 #include "platform/store/memory_store.h"
-#include "services/recorder/memory_files.h"
+#include "services/running/recorder/memory_files.h"
 
 namespace cohort::plant_sim {
 

@@ -8,8 +8,8 @@
 
 #include "platform/store/store.h"
 #include "platform/task/scheduler.h"
-#include "services/recorder/record_files.h"
-#include "services/scheduling/storage/lot_archive.h"
+#include "services/running/recorder/record_files.h"
+#include "services/running/scheduling/storage/lot_archive.h"
 
 namespace cohort::plant_sim {
 

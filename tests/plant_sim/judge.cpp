@@ -1,6 +1,6 @@
 #include "tests/plant_sim/judge.h"
 
-#include "services/dispatch/book/stockers.h"
+#include "services/plant_book/state/stockers.h"
 
 namespace cohort::plant_sim {
 

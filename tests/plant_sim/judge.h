@@ -6,7 +6,7 @@
 #include <set>
 #include <string>
 
-#include "services/alarms/api.h"
+#include "services/clients/alarms/api.h"
 #include "tests/plant_sim/approval_judge.h"
 #include "tests/plant_sim/authorization_judge.h"
 #include "tests/plant_sim/cluster.h"

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "services/catalog/text_list.h"
-#include "services/dispatch/book/book.h"
+#include "services/plant_book/state/book.h"
 #include "tests/plant_sim/random.h"
 
 namespace cohort::plant_sim {

@@ -5,7 +5,7 @@
 #include <ranges>
 
 #include "services/catalog/command.h"
-#include "services/scheduling/api.h"
+#include "services/clients/scheduling/api.h"
 #include "tests/plant_sim/cluster.h"
 
 namespace cohort::plant_sim {

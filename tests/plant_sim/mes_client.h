@@ -5,9 +5,9 @@
 #include <string>
 
 #include "platform/wire/message.h"
-#include "services/dispatch/book/book.h"
-#include "services/dispatch/types/command.h"
-#include "services/gateways/mes/http_message.h"
+#include "services/plant_book/state/book.h"
+#include "services/plant_book/types/command.h"
+#include "services/running/gateways/mes/http_message.h"
 
 namespace cohort::plant_sim {
 

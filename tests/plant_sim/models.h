@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "services/dispatch/book/book.h"
+#include "services/plant_book/state/book.h"
 #include "tests/plant_sim/random.h"
 #include "tests/plant_sim/scenario.h"
 

@@ -2,7 +2,7 @@
 
 #include <limits>
 
-#include "services/dispatch/book/stockers.h"
+#include "services/plant_book/state/stockers.h"
 
 namespace cohort::plant_sim {
 

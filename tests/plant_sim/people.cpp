@@ -1,7 +1,7 @@
 #include "tests/plant_sim/people.h"
 
 #include "services/catalog/causes.h"
-#include "services/gateways/mes/gateway.h"
+#include "services/running/gateways/mes/gateway.h"
 #include "tests/plant_sim/mes_client.h"
 
 namespace cohort::plant_sim {

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "services/alarms/api.h"
-#include "services/gateways/mes/http_message.h"
+#include "services/clients/alarms/api.h"
+#include "services/running/gateways/mes/http_message.h"
 #include "tests/plant_sim/commands.h"
 #include "tests/plant_sim/judge.h"
 #include "tests/plant_sim/users.h"

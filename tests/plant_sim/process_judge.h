@@ -3,7 +3,7 @@
 /// excuses a bad outcome.
 #pragma once
 
-#include "services/scheduling/api.h"
+#include "services/clients/scheduling/api.h"
 #include "tests/plant_sim/tracked_wafer.h"
 
 namespace cohort::plant_sim {

@@ -1,7 +1,7 @@
 #include "tests/plant_sim/promises.h"
 
-#include "services/dispatch/rules/routes.h"
-#include "services/dispatch/types/limits.h"
+#include "services/plant_book/rules/routes.h"
+#include "services/plant_book/types/limits.h"
 #include "tests/plant_sim/tracked_wafer.h"
 
 namespace cohort::plant_sim {

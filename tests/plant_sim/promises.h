@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "platform/wire/message.h"
-#include "services/dispatch/types/command.h"
+#include "services/plant_book/types/command.h"
 #include "tests/plant_sim/floor.h"
 
 namespace cohort::plant_sim {

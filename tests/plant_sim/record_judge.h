@@ -3,7 +3,7 @@
 /// the tools' jobs.
 #pragma once
 
-#include "services/recorder/api.h"
+#include "services/clients/recorder/api.h"
 #include "tests/plant_sim/people.h"
 
 namespace cohort::plant_sim {

@@ -2,8 +2,8 @@
 
 #include <sstream>
 
-#include "services/dispatch/rules/recovery.h"
-#include "services/remote_execution/api.h"
+#include "services/clients/remote_execution/api.h"
+#include "services/plant_book/rules/recovery.h"
 #include "tests/plant_sim/litho_flow.h"
 
 namespace cohort::plant_sim {

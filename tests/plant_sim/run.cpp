@@ -4,7 +4,7 @@
 #include "platform/base/instrument.h"
 #include "platform/tools/news.h"
 #include "sensors/api.h"
-#include "services/dispatch/report.h"
+#include "services/plant_book/report.h"
 #include "stations/model/limits.h"
 #include "tests/plant_sim/chart_judge.h"
 #include "tests/plant_sim/faults.h"

@@ -1,6 +1,6 @@
 #include "tests/plant_sim/scripts.h"
 
-#include "services/dispatch/types/hold_facts.h"
+#include "services/plant_book/types/hold_facts.h"
 #include "tests/plant_sim/litho_flow.h"
 
 namespace cohort::plant_sim {

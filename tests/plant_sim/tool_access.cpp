@@ -1,5 +1,5 @@
 // The events with which people reach a tool in production.
-#include "services/station_service/api.h"
+#include "services/clients/station_service/api.h"
 #include "tests/plant_sim/people.h"
 
 namespace cohort::plant_sim {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "services/dispatch/types/command.h"
+#include "services/plant_book/types/command.h"
 #include "tests/plant_sim/floor.h"
 
 namespace cohort::plant_sim {

@@ -1,8 +1,8 @@
 #include "tests/plant_sim/tool_operators.h"
 
 #include "services/catalog/causes.h"
-#include "services/dispatch/rules/track_in_checks.h"
-#include "services/dispatch/rules/track_out.h"
+#include "services/plant_book/rules/track_in_checks.h"
+#include "services/plant_book/rules/track_out.h"
 
 namespace cohort::plant_sim {
 

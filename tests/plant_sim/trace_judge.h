@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "services/scheduling/trace/api.h"
+#include "services/clients/scheduling/trace/api.h"
 #include "tests/plant_sim/people.h"
 
 namespace cohort::plant_sim {

@@ -1,6 +1,6 @@
 // What the tool operators do when a traveler and the screen disagree (tool_operators.h).
-#include "services/dispatch/rules/materials.h"
-#include "services/dispatch/rules/track_in_checks.h"
+#include "services/plant_book/rules/materials.h"
+#include "services/plant_book/rules/track_in_checks.h"
 #include "tests/plant_sim/tool_operators.h"
 
 namespace cohort::plant_sim {

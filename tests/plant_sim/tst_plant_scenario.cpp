@@ -1,7 +1,7 @@
 // Tests for the plant simulator's generators, scenario files, tool network and shrinker.
 #include <QTest>
 
-#include "services/scheduling/api.h"
+#include "services/clients/scheduling/api.h"
 #include "stations/config/profile_file.h"
 #include "tests/plant_sim/campaign.h"
 #include "tests/plant_sim/dialects/dialect.h"

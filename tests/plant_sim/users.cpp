@@ -1,6 +1,6 @@
 #include "tests/plant_sim/users.h"
 
-#include "services/gate/password.h"
+#include "services/clients/authorization/password.h"
 
 namespace cohort::plant_sim {
 

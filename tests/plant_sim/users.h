@@ -1,7 +1,7 @@
 /// The users of a plant with the feature `two-person`.
 #pragma once
 
-#include "services/gate/api.h"
+#include "services/clients/operators/api.h"
 #include "tests/plant_sim/cluster.h"
 
 namespace cohort::plant_sim {

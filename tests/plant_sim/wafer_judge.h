@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-#include "services/dispatch/types/command.h"
-#include "services/scheduling/api.h"
+#include "services/clients/scheduling/api.h"
+#include "services/plant_book/types/command.h"
 #include "tests/plant_sim/process_judge.h"
 #include "tests/plant_sim/queue_time_judge.h"
 

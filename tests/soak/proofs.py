@@ -28,7 +28,7 @@ PLATFORM = (*BUILD, "platform", ":!platform/examples")
 SIMULATED = (*PLATFORM, "tests/sim", ":!platform/net", ":!platform/daemon", ":!platform/client/adapters", ":!platform/sqlite",
              ":!platform/store/sqlite")
 SERVICES = (*PLATFORM, "services", "stations", "sensors", "deploy/config")
-PLANT_SIM = (*SERVICES, "tests/plant_sim", ":!services/cli")
+PLANT_SIM = (*SERVICES, "tests/plant_sim", ":!services/programs/cli")
 LIVE_PLANT = (*SERVICES, "deploy", "tests/lab/*.py")
 ALL_CODE = (".", ":!docs", ":!*.md")
 EVERYTHING = (".", ":!docs/soak.tsv")
@@ -245,7 +245,7 @@ def all_proofs(options: argparse.Namespace) -> list[Proof]:
         Proof("tests", EVERYTHING, lambda _: run_tests("tests/run", "--all")),
         Proof("sanitizers", (*SERVICES, "console", "deploy/driver", "tests", ":!tests/release", ":!tests/upgrade"), sanitizers),
         Proof("tsan", (*PLATFORM, "tests/sanitizers", *threaded_tests), lambda _: run_tests("tests/sanitizers/run", "--preset", "tsan")),
-        Proof("fuzz", (*SERVICES, "tests/fuzz", ":!services/cli"), bind(fuzz, options), options.seconds, "seconds per target"),
+        Proof("fuzz", (*SERVICES, "tests/fuzz", ":!services/programs/cli"), bind(fuzz, options), options.seconds, "seconds per target"),
         Proof("plant", PLANT_SIM, bind(plant_seeds, options, "release", 500, collections.Counter()), seconds, "seconds"),
         Proof("plant_asan", PLANT_SIM, bind(plant_seeds, options, "asan", 30, collections.Counter()), seconds, "seconds"),
         Proof("history", (*PLATFORM, "sensors", "tests/unit/history"), history_seeds, seconds, "seconds"),

@@ -36,27 +36,28 @@ struct Library {
 
 constexpr Library kLibraries[] = {
     {"boost/",
-     {"platform/net/", "platform/daemon/", "/adapters/", "/app/", "services/cli/",
+     {"platform/net/", "platform/daemon/", "/adapters/", "/app/", "services/programs/cli/",
       "console/bridge/", "deploy/driver/", "sensors/reconcile/", "sensors/store/", "sensors/table/",
       "sensors/runs/", "tests/"}},
     {"absl/", {"sensors/zone/", "sensors/import/"}},
     {"expat.h", {"sensors/table/"}},
     {"zip.h", {"sensors/table/", "tests/"}},
-    {"openssl/", {"platform/net/", "/adapters/", "/app/", "services/gate/", "tests/"}},
-    {"zlib.h", {"services/recorder/", "stations/message_log.cpp"}},
-    {"zint.h", {"services/cli/traveler/"}},
-    {"argon2.h", {"services/gate/"}},
+    {"openssl/",
+     {"platform/net/", "/adapters/", "/app/", "services/clients/authorization/", "tests/"}},
+    {"zlib.h", {"services/running/recorder/", "stations/message_log.cpp"}},
+    {"zint.h", {"services/programs/cli/traveler/"}},
+    {"argon2.h", {"services/clients/authorization/"}},
     {"spdlog/",
-     {"platform/log/", "platform/daemon/", "/adapters/", "/app/", "services/cli/",
+     {"platform/log/", "platform/daemon/", "/adapters/", "/app/", "services/programs/cli/",
       "deploy/driver/"}},
     {"curl/", {"/adapters/"}},
     {"mosquitto.h", {"/adapters/", "tests/"}},
     {"pqxx/", {"/adapters/"}},
-    {"re2/", {"services/gateways/history/"}},
+    {"re2/", {"services/running/gateways/history/"}},
     {"modbus.h", {"sensors/app/", "tests/"}},
     {"sqlite3.h", {"/sqlite/", "tests/"}},
     {"CLI/",
-     {"platform/config/", "platform/daemon/", "/app/", "services/cli/", "deploy/driver/",
+     {"platform/config/", "platform/daemon/", "/app/", "services/programs/cli/", "deploy/driver/",
       "platform/sim/", "platform/client/adapters/", "tests/"}},
     {"toml++/", {"platform/config/", "tests/"}},
     {"Q", {"console/", "tests/"}},
@@ -79,7 +80,7 @@ constexpr std::string_view kCopied = "examples";
 
 bool in_program(std::string_view file) {
   return file.find("/adapters/") != std::string_view::npos ||
-         file.find("/app/") != std::string_view::npos || file.starts_with("services/cli/");
+         file.find("/app/") != std::string_view::npos || file.starts_with("services/programs/cli/");
 }
 
 template <typename Folders>
@@ -98,30 +99,47 @@ bool names(std::string_view header, const Names& list) {
   return false;
 }
 
-/// Shared libraries under services/. Every other folder there counts as a service.
-constexpr std::string_view kServiceLibraries[] = {"services/app/",
-                                                  "services/catalog/",
-                                                  "services/commands/",
-                                                  "services/dispatch/",
-                                                  "services/dispatch_rules/",
-                                                  "services/gate/",
-                                                  "services/gateways/config/",
-                                                  "services/gateways/secrets/",
-                                                  "services/member/",
-                                                  "services/planning/",
-                                                  "services/playback/",
-                                                  "services/restart/",
-                                                  "services/simulation/",
-                                                  "services/plant_sheets/",
-                                                  "services/transport/blocks/",
-                                                  "services/html/",
-                                                  "services/shift/"};
+/// The parts of services/. Each may include only those before it.
+constexpr std::string_view kServiceParts[] = {"services/catalog/", "services/plant_book/",
+                                              "services/clients/", "services/planning/",
+                                              "services/running/", "services/programs/"};
 
-/// Returns the folder of the service that owns `header`, or an empty string if none does.
-std::string service_folder_of(const std::string& header) {
-  constexpr std::string_view kRoot = "services/";
-  if (!header.starts_with(kRoot) || is_in(header, kServiceLibraries)) return {};
-  return header.substr(0, header.find('/', kRoot.size()) + 1);
+/// Shared libraries under clients/ and running/. Every other folder there belongs to a service.
+constexpr std::string_view kServiceLibraries[] = {
+    "clients/authorization/",    "clients/commands/",        "clients/html/",
+    "clients/operators/",        "clients/playback/",        "clients/shift/",
+    "clients/transport/blocks/", "running/gateways/config/", "running/gateways/secrets/",
+    "running/member/",           "running/restart/"};
+
+/// Returns the index of the part that contains `path`, or the number of parts if none does.
+std::size_t service_part_of(std::string_view path) {
+  std::size_t part = 0;
+  while (part < std::size(kServiceParts) && !path.starts_with(kServiceParts[part])) ++part;
+  return part;
+}
+
+/// Returns the name of the folder under clients/ or running/ that contains `path`, if any.
+std::string service_of(const std::string& path) {
+  for (const std::string_view part : {"services/clients/", "services/running/"}) {
+    if (!path.starts_with(part)) continue;
+    return path.substr(part.size(), path.find('/', part.size()) - part.size());
+  }
+  return {};
+}
+
+/// Returns why `file` may not include a header under services/, or an empty string if it may.
+std::string object_to_service_header(const std::string& file, const std::string& header) {
+  if (service_part_of(header) == std::size(kServiceParts)) return "is in no part of services/";
+  if (service_part_of(header) > service_part_of(file)) {
+    return "is in a later part of services/; see ARCHITECTURE.md";
+  }
+  const std::string service = service_of(header);
+  const bool is_api = header.starts_with("services/clients/") && header.ends_with("/api.h");
+  if (service.empty() || service == service_of(file) || is_api ||
+      is_in(header, kServiceLibraries) || file.starts_with("services/programs/app/")) {
+    return {};
+  }
+  return "is internal to " + service + "; include the service's api.h";
 }
 
 std::string object_to_foreign(const std::string& file, const std::string& header) {
@@ -214,14 +232,12 @@ Findings check_includes(const std::string& file, std::string_view text, const La
 }
 
 Findings check_service_includes(const std::string& file, std::string_view text) {
-  if (file.starts_with("tests/") || file.starts_with("services/app/")) return {};
+  if (file.starts_with("tests/")) return {};
   Findings findings;
   for (const Include& include : includes_of(text)) {
-    const std::string service = service_folder_of(include.path);
-    if (service.empty() || file.starts_with(service) || include.path.ends_with("/api.h")) continue;
-    findings.push_back(
-        {file, include.line,
-         "\"" + include.path + "\" is internal to " + service + "; include the service's api.h"});
+    if (!include.path.starts_with("services/")) continue;
+    const std::string why = object_to_service_header(file, include.path);
+    if (!why.empty()) findings.push_back({file, include.line, "\"" + include.path + "\" " + why});
   }
   return findings;
 }

@@ -105,8 +105,8 @@ class Layers {
 };
 /// Project headers by layers.txt; other libraries' headers by the table in check_layers.cpp.
 Findings check_includes(const std::string& file, std::string_view text, const Layers& layers);
-/// Checks that code outside a service includes only its api.h. Tests and the programs in
-/// services/app, which instantiate services, are exempt.
+/// Checks that no part of services/ includes a later part, and that code outside a service includes
+/// only its api.h. The programs in services/programs/app may include any service. Tests are exempt.
 Findings check_service_includes(const std::string& file, std::string_view text);
 /// No two folders include each other: else neither can be read, built or moved without the other.
 /// `tree`: path from the root -> text.

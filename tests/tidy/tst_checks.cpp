@@ -62,19 +62,26 @@ class TstChecks : public QObject {
     const auto count = [](const std::string& file, const std::string& header) {
       return check_service_includes(file, "#include \"services/" + header + "\"\n").size();
     };
-    QCOMPARE(count("services/cli/a.cpp", "alarms/api.h"), 0u);
-    QCOMPARE(count("services/alarms/a.cpp", "gateways/forwarding/api.h"), 0u);
-    QCOMPARE(count("services/alarms/sub/a.cpp", "alarms/service.h"), 0u);
-    QCOMPARE(count("services/alarms/a.cpp", "gate/roles.h"), 0u);
-    QCOMPARE(count("services/app/a.cpp", "alarms/service.h"), 0u);
-    QCOMPARE(count("tests/unit/a.cpp", "alarms/service.h"), 0u);
-    QCOMPARE(count("services/news/a.cpp", "alarms/service.h"), 1u);
-    QCOMPARE(count("services/member/a.h", "news/bodies.h"), 1u);
-    QCOMPARE(count("console/app/a.cpp", "scheduling/state/a.h"), 1u);
-    QCOMPARE(count("services/news_feed/a.cpp", "news/bodies.h"), 1u);
-    QCOMPARE(count("services/cli/a.cpp", "gateways/mes/a.h"), 1u);
-    QCOMPARE(count("services/cli/a.cpp", "alarms/old_api.h"), 1u);
-    QCOMPARE(count("services/cli/a.cpp", "unlisted/a.h"), 1u);
+    QCOMPARE(count("services/programs/cli/a.cpp", "clients/alarms/api.h"), 0u);
+    QCOMPARE(count("services/running/alarms/a.cpp", "clients/gateways/forwarding/api.h"), 0u);
+    QCOMPARE(count("services/running/alarms/sub/a.cpp", "running/alarms/service.h"), 0u);
+    QCOMPARE(count("services/running/news/a.cpp", "clients/news/bodies.h"), 0u);
+    QCOMPARE(count("services/running/alarms/a.cpp", "clients/operators/roles.h"), 0u);
+    QCOMPARE(count("services/programs/app/a.cpp", "running/alarms/service.h"), 0u);
+    QCOMPARE(count("tests/unit/a.cpp", "running/alarms/service.h"), 0u);
+    QCOMPARE(count("services/running/news/a.cpp", "running/alarms/service.h"), 1u);
+    QCOMPARE(count("services/running/member/a.h", "clients/news/bodies.h"), 1u);
+    QCOMPARE(count("console/app/a.cpp", "running/scheduling/state/a.h"), 1u);
+    QCOMPARE(count("services/running/news_feed/a.cpp", "clients/news/bodies.h"), 1u);
+    QCOMPARE(count("services/programs/cli/a.cpp", "running/gateways/mes/a.h"), 1u);
+    QCOMPARE(count("services/programs/cli/a.cpp", "clients/alarms/old_api.h"), 1u);
+    QCOMPARE(count("services/programs/cli/a.cpp", "unlisted/a.h"), 1u);
+    // A part includes only the parts before it.
+    QCOMPARE(count("services/planning/a.cpp", "plant_book/a.h"), 0u);
+    QCOMPARE(count("services/plant_book/a.cpp", "clients/news/api.h"), 1u);
+    QCOMPARE(count("services/clients/news/a.cpp", "running/news/service.h"), 1u);
+    QCOMPARE(count("services/planning/a.cpp", "running/member/a.h"), 1u);
+    QCOMPARE(count("services/running/news/a.cpp", "programs/app/a.h"), 1u);
   }
 
   void fileLength_atLimit_isAccepted() {

@@ -4,7 +4,7 @@
 
 #include "console/bridge/convert/plant_reading.h"
 #include "console/models/common/translate.h"
-#include "services/remote_execution/api.h"
+#include "services/clients/remote_execution/api.h"
 
 namespace cohort::console {
 

@@ -1,12 +1,12 @@
 /// Multi-step commands that drain a host or move a service. They are executed by the remote
-/// execution client (services/remote_execution/api.h).
+/// execution client (services/clients/remote_execution/api.h).
 #pragma once
 
 #include <functional>
 
 #include "console/models/operations/command_text.h"
 #include "platform/client/adapters/host.h"
-#include "services/gate/api.h"
+#include "services/clients/operators/api.h"
 
 namespace cohort::console {
 

@@ -6,8 +6,8 @@
 #include "console/bridge/convert/plant_reading.h"
 #include "console/bridge/polling/polling.h"
 #include "console/models/operations/audit_rows.h"
-#include "services/gate/password.h"
-#include "services/gate/session_file.h"
+#include "services/clients/authorization/password.h"
+#include "services/clients/authorization/session_file.h"
 
 namespace cohort::console {
 

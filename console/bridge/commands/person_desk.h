@@ -7,7 +7,7 @@
 
 #include "console/models/state/plant_event.h"
 #include "platform/client/adapters/host.h"
-#include "services/gate/api.h"
+#include "services/clients/operators/api.h"
 
 namespace cohort::console {
 

@@ -3,9 +3,9 @@
 #include "console/bridge/convert/plant_reading.h"
 #include "console/models/operations/form_fields.h"
 #include "platform/client/adapters/loop.h"
-#include "services/commands/client.h"
-#include "services/recorder/api.h"
-#include "services/remote_execution/api.h"
+#include "services/clients/commands/client.h"
+#include "services/clients/recorder/api.h"
+#include "services/clients/remote_execution/api.h"
 
 namespace cohort::console {
 

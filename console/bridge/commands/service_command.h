@@ -7,8 +7,8 @@
 #include "console/models/operations/command_text.h"
 #include "platform/client/process.h"
 #include "platform/task/task.h"
-#include "services/gate/api.h"
-#include "services/gate/roles.h"
+#include "services/clients/operators/api.h"
+#include "services/clients/operators/roles.h"
 
 namespace cohort::console {
 

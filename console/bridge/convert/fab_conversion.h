@@ -2,7 +2,7 @@
 #pragma once
 
 #include "console/models/state/fab_info.h"
-#include "services/scheduling/api.h"
+#include "services/clients/scheduling/api.h"
 #include "stations/model/plant_model.h"
 
 namespace cohort::console {

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "console/models/state/plant_state.h"
-#include "services/scheduling/families/api.h"
+#include "services/clients/scheduling/families/api.h"
 
 namespace cohort::console {
 

@@ -1,7 +1,7 @@
 #include "console/bridge/convert/lot_conversion.h"
 
 #include "console/bridge/convert/plant_reading.h"
-#include "services/playback/events.h"
+#include "services/clients/playback/events.h"
 
 namespace cohort::console {
 

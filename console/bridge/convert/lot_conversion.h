@@ -2,7 +2,7 @@
 #pragma once
 
 #include "console/models/state/lot_list.h"
-#include "services/scheduling/api.h"
+#include "services/clients/scheduling/api.h"
 
 namespace cohort::console {
 

@@ -6,8 +6,8 @@
 #include "console/models/common/translate.h"
 #include "platform/config/workstations.h"
 #include "platform/net/certificate_loader.h"
-#include "services/news/api.h"
-#include "services/station_service/api.h"
+#include "services/clients/news/api.h"
+#include "services/clients/station_service/api.h"
 
 namespace cohort::console {
 

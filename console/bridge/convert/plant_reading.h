@@ -8,9 +8,9 @@
 #include "platform/config/plant_file.h"
 #include "platform/tools/news.h"
 #include "sensors/api.h"
-#include "services/alarms/api.h"
-#include "services/recorder/api.h"
-#include "services/scheduling/api.h"
+#include "services/clients/alarms/api.h"
+#include "services/clients/recorder/api.h"
+#include "services/clients/scheduling/api.h"
 
 namespace cohort::console {
 
@@ -34,7 +34,7 @@ Figures figuresFrom(const services::scheduling::Report& report,
 void addTransport(const services::scheduling::Transport& answer, Figures& figures);
 PlantAlarm alarmFrom(const services::alarms::AlarmRow& row);
 AlarmTable alarmsFrom(const services::alarms::Alarms& answer);
-/// Answers of services/station_service/protocol.h, question "running".
+/// Answers of services/clients/station_service/protocol.h, question "running".
 QList<Request> requestsFrom(const std::string& service, const client::Message& answer);
 
 SensorInfo sensorInfoFrom(const sensors::ListedSensor& sensor);

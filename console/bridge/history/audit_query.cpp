@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "console/bridge/convert/plant_reading.h"
-#include "services/gate/chain.h"
-#include "services/gate/trail_reading.h"
+#include "services/clients/authorization/chain.h"
+#include "services/clients/operators/trail_reading.h"
 
 namespace cohort::console {
 

@@ -4,7 +4,7 @@
 #include "console/models/operations/batch_queries.h"
 #include "platform/client/process.h"
 #include "platform/task/task.h"
-#include "services/gate/api.h"
+#include "services/clients/operators/api.h"
 
 namespace cohort::console {
 

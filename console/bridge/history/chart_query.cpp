@@ -6,8 +6,8 @@
 
 #include "console/bridge/convert/plant_reading.h"
 #include "sensors/charts/reader.h"
-#include "services/charts/api.h"
-#include "services/scheduling/api.h"
+#include "services/clients/charts/api.h"
+#include "services/clients/scheduling/api.h"
 
 namespace cohort::console {
 namespace {

@@ -5,7 +5,7 @@
 #include "console/models/history/history_question.h"
 #include "platform/config/plant_file.h"
 #include "sensors/api.h"
-#include "services/gate/api.h"
+#include "services/clients/operators/api.h"
 
 namespace cohort::console {
 

@@ -4,8 +4,8 @@
 
 #include "console/bridge/convert/plant_reading.h"
 #include "services/catalog/causes.h"
-#include "services/recorder/api.h"
-#include "services/scheduling/api.h"
+#include "services/clients/recorder/api.h"
+#include "services/clients/scheduling/api.h"
 #include "stations/wafer_outcome.h"
 
 namespace cohort::console {

@@ -4,8 +4,8 @@
 #include <fmt/ranges.h>
 
 #include "console/bridge/convert/plant_reading.h"
-#include "services/charts/api.h"
-#include "services/scheduling/api.h"
+#include "services/clients/charts/api.h"
+#include "services/clients/scheduling/api.h"
 
 namespace cohort::console {
 

@@ -2,7 +2,7 @@
 
 #include "console/bridge/convert/plant_reading.h"
 #include "services/catalog/causes.h"
-#include "services/scheduling/operate/api.h"
+#include "services/clients/scheduling/operate/api.h"
 #include "stations/model/step_spec.h"
 
 namespace cohort::console {

@@ -3,8 +3,8 @@
 #include <QHash>
 
 #include "console/bridge/convert/plant_reading.h"
-#include "services/alarms/api.h"
-#include "services/news/api.h"
+#include "services/clients/alarms/api.h"
+#include "services/clients/news/api.h"
 
 namespace cohort::console {
 

@@ -3,7 +3,7 @@
 
 #include "console/models/history/past_alarms.h"
 #include "platform/client/process.h"
-#include "services/recorder/api.h"
+#include "services/clients/recorder/api.h"
 
 namespace cohort::console {
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "console/bridge/convert/plant_reading.h"
-#include "services/news/api.h"
-#include "services/recorder/api.h"
+#include "services/clients/news/api.h"
+#include "services/clients/recorder/api.h"
 
 namespace cohort::console {
 

@@ -8,7 +8,7 @@
 #include "console/models/common/keep_last.h"
 #include "console/models/feed/earlier_fold.h"
 #include "console/models/feed/state_builder.h"
-#include "services/news/api.h"
+#include "services/clients/news/api.h"
 
 namespace cohort::console {
 

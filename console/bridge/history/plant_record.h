@@ -8,7 +8,7 @@
 #include "console/bridge/timeline/timeline.h"
 #include "console/models/history/past_plant.h"
 #include "platform/client/process.h"
-#include "services/recorder/api.h"
+#include "services/clients/recorder/api.h"
 
 namespace cohort::console {
 

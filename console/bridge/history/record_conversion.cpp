@@ -2,7 +2,7 @@
 
 #include "console/bridge/convert/plant_reading.h"
 #include "console/models/common/translate.h"
-#include "services/playback/events.h"
+#include "services/clients/playback/events.h"
 
 namespace cohort::console {
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "console/models/state/plant_event.h"
-#include "services/recorder/api.h"
+#include "services/clients/recorder/api.h"
 
 namespace cohort::console {
 

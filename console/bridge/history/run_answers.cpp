@@ -6,8 +6,8 @@
 
 #include "console/bridge/convert/plant_reading.h"
 #include "services/catalog/text_list.h"
-#include "services/run_review/api.h"
-#include "services/scheduling/api.h"
+#include "services/clients/run_review/api.h"
+#include "services/clients/scheduling/api.h"
 
 namespace cohort::console {
 

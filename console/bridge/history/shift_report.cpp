@@ -2,8 +2,8 @@
 
 #include "console/models/common/sample.h"
 #include "platform/client/adapters/loop.h"
-#include "services/shift/reader.h"
-#include "services/shift/sheet.h"
+#include "services/clients/shift/reader.h"
+#include "services/clients/shift/sheet.h"
 
 namespace cohort::console {
 

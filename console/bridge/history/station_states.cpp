@@ -5,8 +5,8 @@
 #include <map>
 
 #include "console/bridge/convert/plant_reading.h"
-#include "services/recorder/api.h"
-#include "services/shift/report_builder.h"
+#include "services/clients/recorder/api.h"
+#include "services/clients/shift/report_builder.h"
 
 namespace cohort::console {
 

@@ -5,10 +5,10 @@
 
 #include "console/bridge/convert/plant_reading.h"
 #include "console/models/common/translate.h"
-#include "services/emulsion/api.h"
-#include "services/processing/api.h"
-#include "services/station_service/api.h"
-#include "services/transport/api.h"
+#include "services/clients/emulsion/api.h"
+#include "services/clients/processing/api.h"
+#include "services/clients/station_service/api.h"
+#include "services/clients/transport/api.h"
 #include "stations/manual_request.h"
 
 namespace cohort::console {

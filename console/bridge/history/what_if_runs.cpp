@@ -6,8 +6,8 @@
 #include <thread>
 
 #include "console/bridge/convert/plant_reading.h"
-#include "services/planning/forecast.h"
-#include "services/scheduling/api.h"
+#include "services/clients/scheduling/api.h"
+#include "services/planning/forecast/forecast.h"
 
 namespace cohort::console {
 

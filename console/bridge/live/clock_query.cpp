@@ -1,6 +1,6 @@
 #include "console/bridge/live/clock_query.h"
 
-#include "services/clock/api.h"
+#include "services/clients/clock/api.h"
 
 namespace cohort::console {
 

@@ -7,8 +7,8 @@
 #include <thread>
 
 #include "console/models/state/plant_event.h"
-#include "services/planning/backtest.h"
-#include "services/scheduling/api.h"
+#include "services/clients/scheduling/api.h"
+#include "services/planning/forecast/backtest.h"
 
 namespace cohort::console {
 

@@ -1,8 +1,8 @@
 #include "console/bridge/live/host_absences.h"
 
 #include "console/models/common/sample.h"
-#include "services/news/api.h"
-#include "services/remote_execution/api.h"
+#include "services/clients/news/api.h"
+#include "services/clients/remote_execution/api.h"
 
 namespace cohort::console {
 

@@ -5,11 +5,11 @@
 #include "console/bridge/convert/plant_reading.h"
 #include "console/bridge/polling/polling.h"
 #include "platform/base/levels.h"
-#include "services/clock/api.h"
-#include "services/news/api.h"
-#include "services/recorder/api.h"
-#include "services/remote_execution/api.h"
-#include "services/retention/api.h"
+#include "services/clients/clock/api.h"
+#include "services/clients/news/api.h"
+#include "services/clients/recorder/api.h"
+#include "services/clients/remote_execution/api.h"
+#include "services/clients/retention/api.h"
 
 namespace cohort::console {
 

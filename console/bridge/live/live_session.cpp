@@ -8,10 +8,10 @@
 #include "console/bridge/polling/polling.h"
 #include "console/models/common/translate.h"
 #include "platform/task/timeout.h"
-#include "services/alarms/api.h"
 #include "services/catalog/causes.h"
-#include "services/gate/local_reads.h"
-#include "services/station_service/api.h"
+#include "services/clients/alarms/api.h"
+#include "services/clients/operators/local_reads.h"
+#include "services/clients/station_service/api.h"
 
 namespace cohort::console {
 

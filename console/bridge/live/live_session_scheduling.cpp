@@ -11,8 +11,8 @@
 #include "platform/client/adapters/loop.h"
 #include "platform/task/timeout.h"
 #include "services/catalog/calendar.h"
-#include "services/commands/plant_origin.h"
-#include "services/scheduling/api.h"
+#include "services/clients/commands/plant_origin.h"
+#include "services/clients/scheduling/api.h"
 
 namespace cohort::console {
 

@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "console/models/state/lot_list.h"
-#include "services/scheduling/api.h"
+#include "services/clients/scheduling/api.h"
 
 namespace cohort::console {
 

@@ -6,7 +6,7 @@
 
 #include "console/models/state/fab_info.h"
 #include "platform/base/time.h"
-#include "services/scheduling/api.h"
+#include "services/clients/scheduling/api.h"
 
 namespace cohort::console {
 

@@ -1,5 +1,5 @@
-/// The queries of the Operate screen, which mirror services/scheduling/operate/api.h. Part of
-/// history_question.h. All times are plant times.
+/// The queries of the Operate screen, which mirror services/clients/scheduling/operate/api.h. Part
+/// of history_question.h. All times are plant times.
 #pragma once
 
 #include <QList>

@@ -15,7 +15,7 @@ struct ShiftQuery {
   bool operator==(const ShiftQuery&) const = default;
 };
 
-/// A shift report, rendered as HTML by services/shift.
+/// A shift report, rendered as HTML by services/clients/shift.
 struct ShiftReport {
   QString body;  ///< Rich text for the screen.
   QString page;  ///< Self-contained page for export.

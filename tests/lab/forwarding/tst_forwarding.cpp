@@ -19,7 +19,7 @@
 #include "sensors/forward/adapters/sinks.h"
 #include "sensors/forward/batch_splitting.h"
 #include "sensors/store/limits.h"
-#include "services/gateways/adapters/http_server.h"
+#include "services/running/gateways/adapters/http_server.h"
 
 using namespace cohort;
 using namespace cohort::sensors;

@@ -14,9 +14,9 @@
 #include "platform/tools/group_logs.h"
 #include "platform/tools/group_rpc.h"
 #include "program/paths.h"
-#include "services/gate/api.h"
-#include "services/gate/local_reads.h"
-#include "services/gateways/workstation/limits.h"
+#include "services/clients/operators/api.h"
+#include "services/clients/operators/local_reads.h"
+#include "services/running/gateways/workstation/limits.h"
 #include "unit/net/drive.h"
 
 using namespace cohort;

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "platform/base/rng.h"
-#include "services/dispatch/plant_book.h"
+#include "services/plant_book/plant_book.h"
 #include "unit/dispatch/random_plant.h"
 
 namespace cohort::test {

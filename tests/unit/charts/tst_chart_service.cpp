@@ -5,9 +5,9 @@
 
 #include "sensors/runs/run_record.h"
 #include "sensors/store/memory_store.h"
-#include "services/alarms/service.h"
-#include "services/charts/service/service.h"
-#include "services/news/service/service.h"
+#include "services/running/alarms/service.h"
+#include "services/running/charts/service.h"
+#include "services/running/news/service.h"
 #include "unit/services/service_plant.h"
 
 using namespace cohort;

@@ -1,13 +1,13 @@
 // Goal: the audit table shows readable timestamps and every record number.
 // Method: format random audit records and random strings that contain timestamps.
-#include "services/cli/users/audit_rows.h"
+#include "services/programs/cli/users/audit_rows.h"
 
 #include <QtTest>
 #include <set>
 
 #include "platform/base/rng.h"
-#include "services/cli/words.h"
-#include "services/gate/trail_reading.h"
+#include "services/clients/operators/trail_reading.h"
+#include "services/programs/cli/words.h"
 
 using namespace cohort;
 using namespace cohort::cli;

@@ -1,6 +1,6 @@
 // Goal: a comparison reports a best case only if the difference is statistically significant.
 // Method: compare fixed samples of overdue lots and cycle times for several seeds.
-#include "services/cli/simulate/best_cases.h"
+#include "services/programs/cli/simulate/best_cases.h"
 
 #include <QtTest>
 

@@ -1,7 +1,7 @@
 // Goal: command lines are parsed, or rejected with a pointer to their help; the command reference
 //   matches the program's help.
 // Method: parsing without a plant; docs/reference/commands.md is compared with command_reference().
-#include "services/cli/invocation.h"
+#include "services/programs/cli/invocation.h"
 
 #include <QFile>
 #include <QTest>
@@ -9,7 +9,7 @@
 #include <sstream>
 
 #include "program/paths.h"
-#include "services/cli/simulate/what_if.h"
+#include "services/programs/cli/simulate/what_if.h"
 
 using namespace cohort;
 using namespace cohort::cli;

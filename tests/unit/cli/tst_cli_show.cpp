@@ -1,14 +1,14 @@
 // Goal: results are printed as JSON or tables, errors set the exit code, and options are passed to
 // the command.
 // Method: capture the output in a temporary file, and use a parser with a single command.
-#include "services/cli/show.h"
+#include "services/programs/cli/show.h"
 
 #include <QTest>
 #include <cstdio>
 #include <memory>
 
-#include "services/cli/command.h"
-#include "services/cli/equipment/station_lists.h"
+#include "services/programs/cli/command.h"
+#include "services/programs/cli/equipment/station_lists.h"
 
 using namespace cohort;
 using namespace cohort::cli;

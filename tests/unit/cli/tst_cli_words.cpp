@@ -1,13 +1,13 @@
 // Goal: what the command line prints is aligned, has zones and cannot drive the terminal; arguments
 //   with a form of their own are read or refused with what is allowed.
 // Method: tables of values and of texts.
-#include "services/cli/words.h"
+#include "services/programs/cli/words.h"
 
 #include <QTest>
 
 #include "platform/base/rng.h"
-#include "services/cli/arguments.h"
-#include "services/cli/printer.h"
+#include "services/programs/cli/arguments.h"
+#include "services/programs/cli/printer.h"
 
 using namespace cohort;
 using namespace cohort::cli;

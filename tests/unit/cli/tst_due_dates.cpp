@@ -1,6 +1,6 @@
 // Goal: a dry run lists the lots that a command would make overdue, and respects its time limit.
 // Method: simulate the Mini-Fab example with WIP, once with a hold and once with a zero timeout.
-#include "services/cli/simulate/due_dates.h"
+#include "services/programs/cli/simulate/due_dates.h"
 
 #include <QtTest>
 

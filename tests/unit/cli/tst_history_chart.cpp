@@ -1,6 +1,6 @@
 // Goal: a sensor's course is drawn so that no extreme, gap or alarm is lost.
 // Method: small windows and their exact pictures.
-#include "services/cli/history/history_chart.h"
+#include "services/programs/cli/history/history_chart.h"
 
 #include <QTest>
 

@@ -1,6 +1,6 @@
 // Goal: an import is refused if a member would not keep it, and says what it pushes out.
 // Method: check imports of given sizes against the digest of a member with ten hours of readings.
-#include "services/cli/history/import_retention.h"
+#include "services/programs/cli/history/import_retention.h"
 
 #include <QTest>
 

@@ -1,6 +1,6 @@
 // Goal: each value counts once, for the group of its wafer, and only if it is the wafer's latest
 // valid one. Method: the reply for a lot whose slots 3 and 4 ran a variant and were merged back.
-#include "services/cli/lots/lot_comparison.h"
+#include "services/programs/cli/lots/lot_comparison.h"
 
 #include <fmt/format.h>
 

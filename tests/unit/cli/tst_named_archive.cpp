@@ -3,7 +3,7 @@
 #include <QTest>
 
 #include "sensors/store/memory_store.h"
-#include "services/cli/history/named_archive.h"
+#include "services/programs/cli/history/named_archive.h"
 
 using namespace cohort;
 

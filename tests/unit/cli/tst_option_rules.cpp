@@ -3,7 +3,7 @@
 #include <QTemporaryDir>
 #include <QTest>
 
-#include "services/cli/invocation.h"
+#include "services/programs/cli/invocation.h"
 
 using namespace cohort::cli;
 

@@ -1,13 +1,13 @@
 // Goal: simulation results do not depend on where the runs execute or on whether hosts fail.
 // Method: use a thread to emulate a remote host that either completes its runs or never returns
 // results.
-#include "services/cli/simulate/replications.h"
+#include "services/programs/cli/simulate/replications.h"
 
 #include <QtTest>
 #include <thread>
 
-#include "services/cli/simulate/run_request.h"
-#include "services/dispatch_rules/plant_fab.h"
+#include "services/plant_book/dispatching/plant_fab.h"
+#include "services/programs/cli/simulate/run_request.h"
 #include "unit/simulation/small_study.h"
 #include "unit/stations/mini_fab.h"
 

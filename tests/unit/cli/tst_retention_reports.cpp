@@ -3,9 +3,9 @@
 #include <QTest>
 
 #include "sensors/config/store_limits.h"
-#include "services/cli/history/store_comparison.h"
-#include "services/cli/plant_file/retention_estimate.h"
-#include "services/retention/api.h"
+#include "services/clients/retention/api.h"
+#include "services/programs/cli/history/store_comparison.h"
+#include "services/programs/cli/plant_file/retention_estimate.h"
 
 using namespace cohort;
 

@@ -3,7 +3,7 @@
 #include <QtTest>
 
 #include "platform/base/rng.h"
-#include "services/cli/simulate/start_list.h"
+#include "services/programs/cli/simulate/start_list.h"
 
 class TstStartList : public QObject {
   Q_OBJECT

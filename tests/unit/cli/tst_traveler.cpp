@@ -5,9 +5,9 @@
 
 #include <QtTest>
 
-#include "services/cli/traveler/printed_page.h"
-#include "services/cli/traveler/tool_labels.h"
-#include "services/cli/traveler/traveler_page.h"
+#include "services/programs/cli/traveler/printed_page.h"
+#include "services/programs/cli/traveler/tool_labels.h"
+#include "services/programs/cli/traveler/traveler_page.h"
 #include "unit/dispatch/manual_line.h"
 
 using namespace cohort;

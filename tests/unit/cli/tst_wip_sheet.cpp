@@ -1,16 +1,16 @@
 // Goal: every cell of a WIP list reaches the plant as it was meant, or is reported; and the IDs
 // lead to their lots, also in the archive.
-#include "services/cli/wip/wip_sheet.h"
+#include "services/programs/cli/wip/wip_sheet.h"
 
 #include <fmt/ranges.h>
 
 #include <QtTest>
 #include <fstream>
 
-#include "services/scheduling/adapters/lot_archive_file.h"
-#include "services/scheduling/api.h"
-#include "services/scheduling/driver/requests.h"
-#include "services/scheduling/queries/lot_lookup.h"
+#include "services/clients/scheduling/api.h"
+#include "services/running/scheduling/adapters/lot_archive_file.h"
+#include "services/running/scheduling/driver/requests.h"
+#include "services/running/scheduling/queries/lot_lookup.h"
 #include "unit/dispatch/manual_line.h"
 
 using namespace cohort;

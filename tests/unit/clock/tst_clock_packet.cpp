@@ -2,7 +2,7 @@
 // believed. Method: both kinds of packet there and back; each at its limits and one above.
 #include <QtTest>
 
-#include "services/clock/packet.h"
+#include "services/running/clock/packet.h"
 
 using namespace cohort;
 using cohort::clock::Answer;

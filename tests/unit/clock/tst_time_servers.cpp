@@ -5,7 +5,7 @@
 #include <cmath>
 #include <functional>
 
-#include "services/clock/time_servers.h"
+#include "services/running/clock/time_servers.h"
 
 using namespace cohort;
 using namespace cohort::clock;

@@ -5,8 +5,8 @@
 
 #include <string>
 
-#include "services/dispatch/plant_book.h"
-#include "services/dispatch/types/hold_facts.h"
+#include "services/plant_book/plant_book.h"
+#include "services/plant_book/types/hold_facts.h"
 
 namespace cohort::services::dispatch::manual_line {
 

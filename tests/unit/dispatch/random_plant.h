@@ -5,7 +5,7 @@
 #include <string>
 
 #include "platform/base/rng.h"
-#include "services/dispatch/plant_book.h"
+#include "services/plant_book/plant_book.h"
 
 namespace cohort::test {
 

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "services/dispatch/plant_book.h"
-#include "services/dispatch/rules/stalls.h"
+#include "services/plant_book/plant_book.h"
+#include "services/plant_book/rules/stalls.h"
 
 namespace cohort::services::dispatch::rule_line {
 

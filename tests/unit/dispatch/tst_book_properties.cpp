@@ -8,9 +8,9 @@
 #include "random_edits.h"
 #include "random_plant.h"
 #include "services/catalog/released_texts.h"
-#include "services/dispatch/report.h"
-#include "services/dispatch/rules/stalls.h"
-#include "services/dispatch/types/limits.h"
+#include "services/plant_book/report.h"
+#include "services/plant_book/rules/stalls.h"
+#include "services/plant_book/types/limits.h"
 #include "unit/stations/mini_fab.h"
 
 using namespace cohort;

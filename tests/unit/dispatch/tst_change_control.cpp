@@ -6,9 +6,9 @@
 #include <QtTest>
 
 #include "services/catalog/causes.h"
-#include "services/dispatch/book/book_codec.h"
-#include "services/dispatch/consequence.h"
-#include "services/dispatch/rules/routes.h"
+#include "services/plant_book/consequence.h"
+#include "services/plant_book/rules/routes.h"
+#include "services/plant_book/state/book_codec.h"
 #include "stations/config/fab_file.h"
 #include "stations/model/model_differences.h"
 

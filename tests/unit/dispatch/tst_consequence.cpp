@@ -1,6 +1,6 @@
 // Goal: people are told before a command what it would lead to, and nothing happens by the
 // question. Method: commands on a book of the Mini-Fab, held against what they then do.
-#include "services/dispatch/consequence.h"
+#include "services/plant_book/consequence.h"
 
 #include <QtTest>
 

@@ -9,8 +9,8 @@
 #include <set>
 
 #include "platform/base/rng.h"
-#include "services/dispatch/rules/derived_rules.h"
-#include "services/dispatch/types/hold_facts.h"
+#include "services/plant_book/rules/derived_rules.h"
+#include "services/plant_book/types/hold_facts.h"
 #include "stations/model/step_matching.h"
 #include "unit/dispatch/rule_line.h"
 

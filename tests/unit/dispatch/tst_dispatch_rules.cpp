@@ -1,12 +1,12 @@
 // Goal: batches, set-ups and test wafer lots follow the model's rules.
 // Method: books whose lots are put where the rule is decided; the choice is read.
-#include "services/dispatch/rules/rules.h"
+#include "services/plant_book/rules/rules.h"
 
 #include <QtTest>
 
 #include "platform/base/feature_table.h"
-#include "services/dispatch/plant_book.h"
-#include "services/dispatch/types/limits.h"
+#include "services/plant_book/plant_book.h"
+#include "services/plant_book/types/limits.h"
 #include "unit/stations/mini_fab.h"
 
 using namespace cohort;

@@ -1,14 +1,14 @@
 // Goal: a station's times add up, its figures are those of SEMI E10, and no job goes to one that is
 // not on standby. Method: random entries into a log; a book whose stations fail and are repaired.
-#include "services/dispatch/types/equipment_state.h"
+#include "services/plant_book/types/equipment_state.h"
 
 #include <QtTest>
 #include <numeric>
 
 #include "platform/base/rng.h"
-#include "services/dispatch/plant_book.h"
-#include "services/dispatch/report.h"
-#include "services/planning/offline_plant.h"
+#include "services/planning/forecast/offline_plant.h"
+#include "services/plant_book/plant_book.h"
+#include "services/plant_book/report.h"
 #include "unit/stations/mini_fab.h"
 
 using namespace cohort;

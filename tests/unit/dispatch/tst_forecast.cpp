@@ -1,7 +1,7 @@
 // Goal: a forecast from any snapshot matches the uninterrupted run.
 // Method: simulate weeks of production in the bundled example plants, take snapshots, and resume
 // the simulation from each decoded snapshot.
-#include "services/planning/backtest.h"
+#include "services/planning/forecast/backtest.h"
 
 #include <QtTest>
 #include <map>

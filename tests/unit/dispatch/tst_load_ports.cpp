@@ -3,13 +3,13 @@
 // Method: run lots twice through a bay with few ports, and track the carriers in an independent
 // model.
 #include "platform/base/feature_table.h"
-#include "services/dispatch/rules/load_ports.h"
+#include "services/plant_book/rules/load_ports.h"
 
 #include <QtTest>
 
 #include "platform/base/rng.h"
-#include "services/dispatch/plant_book.h"
-#include "services/dispatch/report.h"
+#include "services/plant_book/plant_book.h"
+#include "services/plant_book/report.h"
 #include "unit/stations/mini_fab.h"
 
 using namespace cohort;

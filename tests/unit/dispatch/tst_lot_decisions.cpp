@@ -3,10 +3,10 @@
 #include <QtTest>
 
 #include "platform/base/rng.h"
-#include "services/dispatch/plant_book.h"
-#include "services/dispatch/types/limits.h"
+#include "services/plant_book/plant_book.h"
+#include "services/plant_book/types/limits.h"
 
-#include "services/dispatch/rules/rules.h"
+#include "services/plant_book/rules/rules.h"
 #include "unit/stations/mini_fab.h"
 
 using namespace cohort;

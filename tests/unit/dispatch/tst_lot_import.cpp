@@ -3,8 +3,8 @@
 #include <QtTest>
 #include <functional>
 
-#include "services/dispatch/consequence.h"
-#include "services/dispatch/rules/wafers.h"
+#include "services/plant_book/consequence.h"
+#include "services/plant_book/rules/wafers.h"
 #include "unit/dispatch/manual_line.h"
 
 using namespace cohort;

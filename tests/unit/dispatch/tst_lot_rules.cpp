@@ -3,11 +3,11 @@
 // Method: run each test case at both levels in a small plant.
 #include <QtTest>
 
-#include "services/dispatch/book/book_codec.h"
-#include "services/dispatch/plant_book.h"
-#include "services/dispatch/report.h"
-#include "services/dispatch/rules/obstacles.h"
-#include "services/dispatch/rules/stalls.h"
+#include "services/plant_book/plant_book.h"
+#include "services/plant_book/report.h"
+#include "services/plant_book/rules/obstacles.h"
+#include "services/plant_book/rules/stalls.h"
+#include "services/plant_book/state/book_codec.h"
 
 using namespace cohort;
 using namespace cohort::services::dispatch;

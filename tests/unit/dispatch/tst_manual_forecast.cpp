@@ -2,8 +2,8 @@
 // who is always there would achieve. Method: a line whose steps all take ten minutes.
 #include <QtTest>
 
-#include "services/dispatch_rules/plant_fab.h"
-#include "services/planning/forecast_methods.h"
+#include "services/planning/forecast/forecast_methods.h"
+#include "services/plant_book/dispatching/plant_fab.h"
 #include "unit/dispatch/manual_line.h"
 
 using namespace cohort;

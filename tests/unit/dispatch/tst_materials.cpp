@@ -1,14 +1,14 @@
 // Goal: no lot is coated from a wrong, cold, expired or empty bottle, nor exposed with a reticle
 // that is elsewhere or due for inspection; wafers and carriers are where the book says. Method: a
 // bay with two tracks, resist and reticles; orders are done at once.
-#include "services/dispatch/rules/materials.h"
+#include "services/plant_book/rules/materials.h"
 
 #include <QtTest>
 
-#include "services/dispatch/plant_book.h"
-#include "services/dispatch/report.h"
-#include "services/dispatch/rules/wafers.h"
-#include "services/dispatch/types/limits.h"
+#include "services/plant_book/plant_book.h"
+#include "services/plant_book/report.h"
+#include "services/plant_book/rules/wafers.h"
+#include "services/plant_book/types/limits.h"
 #include "unit/stations/mini_fab.h"
 
 using namespace cohort;

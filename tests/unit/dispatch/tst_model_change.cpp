@@ -1,11 +1,11 @@
 // Goal: a running plant takes a changed model, unless a lot or an order would lose its place.
 // Its preview lists the differences.
 // Method: the shipped Mini-Fab with a lot in it; models with one change each.
-#include "services/dispatch/rules/model_change.h"
+#include "services/plant_book/rules/model_change.h"
 
 #include <QtTest>
 
-#include "services/dispatch/plant_book.h"
+#include "services/plant_book/plant_book.h"
 #include "stations/model/model_differences.h"
 #include "unit/dispatch/random_edits.h"
 #include "unit/stations/mini_fab.h"

@@ -1,10 +1,10 @@
 // Goal: vehicles take what has to be somewhere soonest, and an order says by when and over what.
 // Method: the shipped bay with blocks put on its paths; lots put by hand where the rule is decided.
-#include "services/dispatch/rules/moves.h"
+#include "services/plant_book/rules/moves.h"
 
 #include <QtTest>
 
-#include "services/dispatch/plant_book.h"
+#include "services/plant_book/plant_book.h"
 #include "unit/stations/mini_fab.h"
 
 using namespace cohort;

@@ -1,6 +1,6 @@
 // Goal: a whole week of lots goes through the whole plant, each step exactly once, by the rules.
 // Method: book, machines and transporter on virtual plant time; every lot's history is audited.
-#include "services/planning/offline_plant.h"
+#include "services/planning/forecast/offline_plant.h"
 
 #include <QtTest>
 #include <map>

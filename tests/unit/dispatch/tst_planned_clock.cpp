@@ -3,11 +3,11 @@
 // Method: simulate weeks of production in the bundled example plants, encoding and decoding the
 // book mid-run.
 #include "platform/base/feature_table.h"
-#include "services/dispatch/queues/planned_clock.h"
+#include "services/plant_book/queues/planned_clock.h"
 
 #include <QtTest>
 
-#include "services/planning/offline_plant.h"
+#include "services/planning/forecast/offline_plant.h"
 #include "unit/stations/mini_fab.h"
 
 using namespace cohort;

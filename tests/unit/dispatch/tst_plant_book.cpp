@@ -1,13 +1,13 @@
 // Goal: the book does what it is told, refuses the rest with reasons, and counts a result once.
 // Method: commands at told plant times; every state and event of the table; random commands.
-#include "services/dispatch/plant_book.h"
+#include "services/plant_book/plant_book.h"
 
 #include <QtTest>
 
 #include "platform/base/rng.h"
-#include "services/dispatch/report.h"
-#include "services/dispatch/rules/routes.h"
-#include "services/dispatch/types/limits.h"
+#include "services/plant_book/report.h"
+#include "services/plant_book/rules/routes.h"
+#include "services/plant_book/types/limits.h"
 #include "unit/stations/mini_fab.h"
 
 using namespace cohort;

@@ -6,9 +6,9 @@
 #include <set>
 
 #include "platform/base/rng.h"
-#include "services/dispatch/book/wafer_groups.h"
-#include "services/dispatch/consequence.h"
-#include "services/dispatch/rules/routes.h"
+#include "services/plant_book/consequence.h"
+#include "services/plant_book/rules/routes.h"
+#include "services/plant_book/state/wafer_groups.h"
 #include "unit/dispatch/manual_line.h"
 
 using namespace cohort;

@@ -4,10 +4,10 @@
 
 #include <QtTest>
 
-#include "services/dispatch/book/book_codec.h"
-#include "services/dispatch/plant_book.h"
-#include "services/dispatch/report.h"
-#include "services/dispatch/rules/stalls.h"
+#include "services/plant_book/plant_book.h"
+#include "services/plant_book/report.h"
+#include "services/plant_book/rules/stalls.h"
+#include "services/plant_book/state/book_codec.h"
 #include "unit/dispatch/rule_line.h"
 
 using namespace cohort;

@@ -2,17 +2,17 @@
 // kept, goes first once the time runs, and comes to a hold where it was late all the same.
 // Method: the shipped bay (coat to exposure in two hours), commands at told plant times, and whole
 // weeks under more load than the bay can take.
-#include "services/dispatch/rules/admission.h"
-#include "services/dispatch/rules/queue_time.h"
+#include "services/plant_book/rules/admission.h"
+#include "services/plant_book/rules/queue_time.h"
 
 #include <QtTest>
 
-#include "services/dispatch/plant_book.h"
-#include "services/dispatch/report.h"
-#include "services/dispatch/rules/rules.h"
-#include "services/dispatch/rules/wafers.h"
-#include "services/dispatch/types/limits.h"
-#include "services/planning/offline_plant.h"
+#include "services/planning/forecast/offline_plant.h"
+#include "services/plant_book/plant_book.h"
+#include "services/plant_book/report.h"
+#include "services/plant_book/rules/rules.h"
+#include "services/plant_book/rules/wafers.h"
+#include "services/plant_book/types/limits.h"
 #include "unit/stations/mini_fab.h"
 
 using namespace cohort;

@@ -1,12 +1,12 @@
 // Goal: no order is given for a recipe that people have not released, and each lot says why it
 // waits. Method: the bay's book with lots at its tracks, every state against every other one.
-#include "services/dispatch/rules/recipe_states.h"
+#include "services/plant_book/rules/recipe_states.h"
 
 #include <QtTest>
 
-#include "services/dispatch/plant_book.h"
-#include "services/dispatch/report.h"
-#include "services/dispatch/types/limits.h"
+#include "services/plant_book/plant_book.h"
+#include "services/plant_book/report.h"
+#include "services/plant_book/types/limits.h"
 #include "unit/stations/mini_fab.h"
 
 using namespace cohort;

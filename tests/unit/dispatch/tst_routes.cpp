@@ -1,13 +1,13 @@
 // Goal: editing a route never repeats or skips a step. Method: randomly edit the routes, recipes
 // and products of a running plant, and check that each lot completes its original route exactly
-// once. Then test each rule of services/dispatch/rules/routes.h separately.
-#include "services/dispatch/rules/routes.h"
+// once. Then test each rule of services/plant_book/rules/routes.h separately.
+#include "services/plant_book/rules/routes.h"
 
 #include <QtTest>
 
 #include "platform/base/rng.h"
-#include "services/dispatch/consequence.h"
-#include "services/dispatch/plant_book.h"
+#include "services/plant_book/consequence.h"
+#include "services/plant_book/plant_book.h"
 #include "unit/stations/mini_fab.h"
 
 using namespace cohort;

@@ -1,14 +1,14 @@
 // Goal: no more lots are sent to a stocker than it has places, and none waits for ever by that.
 // Method: the bay with a small stocker at the furnaces; books by hand, and whole plans.
-#include "services/dispatch/book/stockers.h"
+#include "services/plant_book/state/stockers.h"
 
 #include <QtTest>
 
-#include "services/dispatch/plant_book.h"
-#include "services/dispatch/report.h"
-#include "services/dispatch/rules/moves.h"
-#include "services/dispatch/rules/rules.h"
-#include "services/planning/offline_plant.h"
+#include "services/planning/forecast/offline_plant.h"
+#include "services/plant_book/plant_book.h"
+#include "services/plant_book/report.h"
+#include "services/plant_book/rules/moves.h"
+#include "services/plant_book/rules/rules.h"
 #include "unit/stations/mini_fab.h"
 
 using namespace cohort;

@@ -4,8 +4,8 @@
 #include <QtTest>
 
 #include "random_plant.h"
-#include "services/dispatch/plant_book.h"
-#include "services/dispatch/types/limits.h"
+#include "services/plant_book/plant_book.h"
+#include "services/plant_book/types/limits.h"
 #include "stations/model/limits.h"
 #include "unit/stations/mini_fab.h"
 

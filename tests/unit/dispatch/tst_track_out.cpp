@@ -8,7 +8,7 @@
 #include <map>
 
 #include "platform/base/rng.h"
-#include "services/dispatch/rules/typed_values.h"
+#include "services/plant_book/rules/typed_values.h"
 #include "unit/dispatch/manual_line.h"
 
 using namespace cohort;

@@ -5,9 +5,9 @@
 #include <functional>
 
 #include "platform/base/rng.h"
-#include "services/dispatch/book/pm_schedule.h"
-#include "services/dispatch/report.h"
-#include "services/dispatch/rules/admission.h"
+#include "services/plant_book/report.h"
+#include "services/plant_book/rules/admission.h"
+#include "services/plant_book/state/pm_schedule.h"
 #include "unit/dispatch/rule_line.h"
 
 using namespace cohort;

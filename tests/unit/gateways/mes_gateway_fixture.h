@@ -5,10 +5,10 @@
 #include <QtTest>
 
 #include "platform/store/memory_store.h"
-#include "services/gateways/mes/api_document.h"
-#include "services/gateways/mes/gateway.h"
-#include "services/operators/service.h"
-#include "services/scheduling/member/service.h"
+#include "services/running/gateways/mes/api_document.h"
+#include "services/running/gateways/mes/gateway.h"
+#include "services/running/operators/service.h"
+#include "services/running/scheduling/member/service.h"
 #include "unit/services/service_plant.h"
 
 namespace cohort::test {

@@ -10,10 +10,10 @@
 #include <iterator>
 
 #include "lab/free_port.h"
-#include "services/gateways/adapters/http_server.h"
-#include "services/gateways/adapters/world_messenger.h"
-#include "services/gateways/notification/notice_table.h"
-#include "services/gateways/notification/notice_text.h"
+#include "services/running/gateways/adapters/http_server.h"
+#include "services/running/gateways/adapters/world_messenger.h"
+#include "services/running/gateways/notification/notice_table.h"
+#include "services/running/gateways/notification/notice_text.h"
 #include "unit/net/certificates.h"
 
 using namespace cohort;

@@ -1,6 +1,6 @@
 // Goal: each fault of the tables [gateways.*] is told with file, line, key and remedy. Method:
 // texts in memory, one fault each.
-#include "services/gateways/config/gateway_file.h"
+#include "services/running/gateways/config/gateway_file.h"
 
 #include <QtTest>
 

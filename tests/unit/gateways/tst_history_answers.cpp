@@ -7,7 +7,7 @@
 #include "platform/task/scheduler.h"
 #include "sensors/store/memory_store.h"
 #include "sensors/zone/time_zone.h"
-#include "services/gateways/history/answers.h"
+#include "services/running/gateways/history/answers.h"
 
 using namespace cohort;
 using namespace cohort::services::gateways;

@@ -4,8 +4,8 @@
 #include <nlohmann/json.hpp>
 
 #include "sensors/zone/time_zone.h"
-#include "services/gateways/history/influxql.h"
-#include "services/gateways/history/series.h"
+#include "services/running/gateways/history/influxql.h"
+#include "services/running/gateways/history/series.h"
 
 using namespace cohort;
 using namespace cohort::services::gateways;

@@ -1,6 +1,6 @@
 // Goal: requests come in as they were sent, and what is too long, too many or no HTTP is refused.
 // Method: a server on a free port, clients on the same event loop with bytes written by hand.
-#include "services/gateways/adapters/http_server.h"
+#include "services/running/gateways/adapters/http_server.h"
 
 #include <QProcess>
 #include <QTemporaryDir>
@@ -13,7 +13,7 @@
 #include <fstream>
 #include <thread>
 
-#include "services/gateways/adapters/account_file.h"
+#include "services/running/gateways/adapters/account_file.h"
 
 using namespace cohort;
 using namespace cohort::services::gateways;

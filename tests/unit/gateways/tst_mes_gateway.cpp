@@ -1,8 +1,8 @@
 // Tests how the MES gateway handles requests: repeats, authentication, validation, rate limits and
 // an unavailable plant. tst_mes_operations.cpp tests the individual operations.
-#include "services/dispatch/types/limits.h"
-#include "services/gate/password.h"
-#include "services/gateways/mes/repeats.h"
+#include "services/clients/authorization/password.h"
+#include "services/plant_book/types/limits.h"
+#include "services/running/gateways/mes/repeats.h"
 #include "unit/gateways/mes_gateway_fixture.h"
 
 using namespace cohort;

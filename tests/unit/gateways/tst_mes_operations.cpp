@@ -1,5 +1,5 @@
 // Tests the MES gateway's operations on lots, stations, routes and materials.
-#include "services/dispatch/types/limits.h"
+#include "services/plant_book/types/limits.h"
 #include "unit/dispatch/manual_line.h"
 #include "unit/gateways/mes_gateway_fixture.h"
 

@@ -7,7 +7,7 @@
 #include <functional>
 
 #include "program/paths.h"
-#include "services/gateways/mes/metrics.h"
+#include "services/running/gateways/mes/metrics.h"
 
 using namespace cohort;
 using namespace cohort::services;

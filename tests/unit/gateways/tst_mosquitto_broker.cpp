@@ -1,7 +1,7 @@
 // Goal: over TLS the gateway talks to a broker of the authority that it trusts alone, and says what
 // is wrong with another one. A refused client ID is replaced by the fallback ID.
 // Method: mosquitto itself, with certificates that the test makes.
-#include "services/gateways/adapters/mosquitto_broker.h"
+#include "services/running/gateways/adapters/mosquitto_broker.h"
 
 #include <arpa/inet.h>
 #include <sched.h>

@@ -3,9 +3,9 @@
 // broker itself is in tests/lab/gateways.
 #include <QtTest>
 
-#include "services/gateways/mqtt/news_tail.h"
-#include "services/gateways/mqtt/plant_state.h"
-#include "services/gateways/mqtt/retained.h"
+#include "services/running/gateways/mqtt/news_tail.h"
+#include "services/running/gateways/mqtt/plant_state.h"
+#include "services/running/gateways/mqtt/retained.h"
 
 using namespace cohort;
 using namespace cohort::services::gateways;

@@ -7,7 +7,7 @@
 
 #include "platform/base/rng.h"
 #include "sensors/zone/time_zone.h"
-#include "services/gateways/history/buckets.h"
+#include "services/running/gateways/history/buckets.h"
 
 using namespace cohort;
 using namespace cohort::services::gateways;

@@ -5,7 +5,7 @@
 
 #include "platform/base/limits.h"
 #include "platform/client/payload.h"
-#include "services/gateways/workstation/relay.h"
+#include "services/running/gateways/workstation/relay.h"
 
 using namespace cohort;
 using namespace cohort::services::workstation;

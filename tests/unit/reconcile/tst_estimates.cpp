@@ -6,7 +6,6 @@
 #include <cmath>
 
 #include "platform/base/rng.h"
-#include "sensors/reconcile/balances.h"
 #include "sensors/reconcile/swinging_door.h"
 
 using namespace cohort;
@@ -17,10 +16,6 @@ namespace {
 bool is_near(double left, double right, double most = 5e-7) {
   return std::abs(left - right) <= most;
 }
-
-/// A heat exchanger with a by-pass: 1 = 2 + 3, 2 = 4, 3 = 5, 4 + 5 = 6.
-const std::vector<Balance> kExchanger{
-    {1, -1, -1, 0, 0, 0}, {0, 1, 0, -1, 0, 0}, {0, 0, 1, 0, -1, 0}, {0, 0, 0, 1, 1, -1}};
 
 std::vector<Sample> thinned(const std::vector<Sample>& signal, double error) {
   SwingingDoor door(error);
@@ -89,49 +84,6 @@ class TstEstimates : public QObject {
     QVERIFY(trips({true, {}, {}}, Degrades::kAvailable));
     QVERIFY(trips({{}, {}, {}}, Degrades::kAvailable));
     QVERIFY(vote(Votes{true, false, {}}, 2, Degrades::kSafe).is_degraded);
-  }
-
-  void balances_areMet_andAWrongReadingIsNoticed_data() {
-    QTest::addColumn<std::vector<double>>("readings");
-    QTest::addColumn<double>("ends");  ///< variance of the first and the last
-    QTest::addColumn<std::vector<double>>("values");
-    QTest::addColumn<double>("imbalance");
-    QTest::addColumn<bool>("plausible");
-    using Values = std::vector<double>;
-    const Values textbook{101.91, 64.45, 34.65, 64.20, 36.44, 98.88};
-    QTest::newRow("textbook") << textbook << 1.0
-                              << Values{100.22, 64.50, 35.72, 64.50, 35.72, 100.22} << 6.4075
-                              << true;
-    QTest::newRow("flow 2 is 4 too high")
-        << Values{101.91, 68.45, 34.65, 64.20, 36.44, 98.88} << 1.0
-        << Values{100.8867, 65.8333, 35.0533, 65.8333, 35.0533, 100.8867} << 16.6742 << false;
-    QTest::newRow("less precise ends")
-        << textbook << 4.0 << Values{100.0450, 64.4125, 35.6325, 64.4125, 35.6325, 100.0450}
-        << 2.8728 << true;
-  }
-  void balances_areMet_andAWrongReadingIsNoticed() {
-    QFETCH(std::vector<double>, readings);
-    QFETCH(double, ends);
-    QFETCH(std::vector<double>, values);
-    QFETCH(double, imbalance);
-    QFETCH(bool, plausible);
-    const std::vector<double> variances{ends, 1, 1, 1, 1, ends};
-    const auto balanced = balance(readings, variances, kExchanger);
-    QVERIFY(balanced.has_value());
-    for (std::size_t i = 0; i < values.size(); ++i) {
-      QVERIFY(is_near(balanced->values[i], values[i], 5e-5));
-    }
-    QVERIFY(is_near(balanced->imbalance, imbalance, 5e-5));
-    QVERIFY(is_near(balanced->bound, 9.488, 5e-4));
-    QCOMPARE(balanced->is_plausible(), plausible);
-  }
-
-  void balances_thatSayTheSame_areRefused() {
-    const std::vector<Balance> twice{{1, -1}, {2, -2}};
-    QCOMPARE(balance(std::vector<double>{1, 2}, std::vector<double>{1, 1}, twice).error().code,
-             Errc::kInvalidArgument);
-    QVERIFY(!balance(std::vector<double>{1, 2}, std::vector<double>{1}, twice));
-    QVERIFY(!balance(std::vector<double>{1, 2}, std::vector<double>{1, 0}, twice));
   }
 
   void swingingDoor_keepsWhatTheLineWouldMiss() {

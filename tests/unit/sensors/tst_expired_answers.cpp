@@ -11,7 +11,7 @@
 #include "sensors/charts/reader.h"
 #include "sensors/runs/run_record.h"
 #include "sensors/store/memory_store.h"
-#include "services/run_review/api.h"
+#include "services/clients/run_review/api.h"
 
 namespace cohort::sensors {
 namespace {

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "platform/store/memory_store.h"
-#include "services/recorder/memory_files.h"
-#include "services/recorder/record_files.h"
+#include "services/running/recorder/memory_files.h"
+#include "services/running/recorder/record_files.h"
 
 namespace cohort::test {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "platform/base/rng.h"
-#include "services/dispatch/plant_book.h"
+#include "services/plant_book/plant_book.h"
 
 namespace cohort::test {
 

@@ -4,7 +4,7 @@
 
 #include "platform/store/memory_store.h"
 #include "service_plant.h"
-#include "services/scheduling/member/service.h"
+#include "services/running/scheduling/member/service.h"
 
 namespace cohort::test {
 

@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "services/member/service_member.h"
-#include "services/station_service/protocol.h"
-#include "services/station_service/service.h"
+#include "services/clients/station_service/protocol.h"
+#include "services/running/member/service_member.h"
+#include "services/running/station_service/service.h"
 #include "stations/host/tool_profile.h"
 #include "stations/model/plant_clock.h"
 #include "stations/simulated/machine.h"

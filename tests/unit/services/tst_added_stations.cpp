@@ -4,8 +4,8 @@
 #include <QtTest>
 
 #include "platform/store/memory_store.h"
-#include "services/gate/service_call.h"
-#include "services/scheduling/member/service.h"
+#include "services/clients/operators/service_call.h"
+#include "services/running/scheduling/member/service.h"
 #include "unit/services/service_plant.h"
 #include "unit/tools/tool_house.h"
 

@@ -1,15 +1,15 @@
 // Goal: an alarm stays until it is over and somebody has seen it, whoever dies; each news counts
 // once. Method: the table under told times; the service on three sites of a plant in memory.
-#include "services/alarms/service.h"
 #include "services/catalog/released_texts.h"
+#include "services/running/alarms/service.h"
 
 #include <QtTest>
 
 #include "sensors/api.h"
 #include "service_plant.h"
-#include "services/alarms/api.h"
-#include "services/news/api.h"
-#include "services/news/service/service.h"
+#include "services/clients/alarms/api.h"
+#include "services/clients/news/api.h"
+#include "services/running/news/service.h"
 #include "unit/tools/tool_house.h"
 
 using namespace cohort;

@@ -5,7 +5,7 @@
 #include <QtTest>
 #include <fstream>
 
-#include "services/app/audit_files.h"
+#include "services/programs/app/audit_files.h"
 
 using namespace cohort;
 using services::app::AuditFiles;

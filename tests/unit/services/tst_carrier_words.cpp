@@ -5,8 +5,8 @@
 #include <QtTest>
 
 #include "service_plant.h"
-#include "services/station_service/api.h"
-#include "services/station_service/protocol.h"
+#include "services/clients/station_service/api.h"
+#include "services/clients/station_service/protocol.h"
 
 using namespace cohort;
 namespace station_service = services::station_service;

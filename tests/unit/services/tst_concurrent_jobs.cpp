@@ -4,7 +4,7 @@
 #include <QtTest>
 
 #include "scheduling_hosts.h"
-#include "services/station_service/api.h"
+#include "services/clients/station_service/api.h"
 
 using namespace cohort;
 using namespace cohort::services::dispatch;

@@ -1,12 +1,12 @@
 // Goal: disk status is reported on each change and repeated while a warning is active. Alarms
 // include the estimated time until the disk is full.
 // Method: feed in a sequence of disk usage forecasts.
-#include "services/remote_execution/disk_watch.h"
+#include "services/running/remote_execution/disk_watch.h"
 
 #include <QtTest>
 
-#include "services/alarms/alarm_table.h"
-#include "services/news/api.h"
+#include "services/clients/news/api.h"
+#include "services/running/alarms/alarm_table.h"
 
 using namespace cohort;
 using namespace cohort::services;

@@ -4,8 +4,8 @@
 #include <QtTest>
 
 #include "scheduling_hosts.h"
-#include "services/news/service/service.h"
-#include "services/recorder/api.h"
+#include "services/clients/recorder/api.h"
+#include "services/running/news/service.h"
 
 using namespace cohort;
 namespace dispatch = services::dispatch;

@@ -1,10 +1,10 @@
 // Goal: queue positions, explanations and figures agree with what the dispatcher does.
 #include <QTest>
 
-#include "services/dispatch/consequence.h"
-#include "services/dispatch/report.h"
-#include "services/scheduling/queries/answers.h"
-#include "services/scheduling/queries/family_answers.h"
+#include "services/plant_book/consequence.h"
+#include "services/plant_book/report.h"
+#include "services/running/scheduling/queries/answers.h"
+#include "services/running/scheduling/queries/family_answers.h"
 #include "unit/dispatch/manual_line.h"
 #include "unit/dispatch/rule_line.h"
 

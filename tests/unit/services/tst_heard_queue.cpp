@@ -1,7 +1,7 @@
 // Goal: readings that cannot be forwarded are reported as gaps. Method: fill the queue directly.
 #include <QTest>
 
-#include "services/station_service/pending_readings.h"
+#include "services/running/station_service/pending_readings.h"
 
 using namespace cohort;
 using sensors::ForwardedReadings;

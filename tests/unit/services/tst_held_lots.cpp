@@ -3,10 +3,10 @@
 // into an alarm table.
 #include <QtTest>
 
-#include "services/alarms/alarm_table.h"
-#include "services/dispatch/types/limits.h"
-#include "services/scheduling/driver/requests.h"
-#include "services/scheduling/news/news.h"
+#include "services/plant_book/types/limits.h"
+#include "services/running/alarms/alarm_table.h"
+#include "services/running/scheduling/driver/requests.h"
+#include "services/running/scheduling/news/news.h"
 #include "unit/stations/mini_fab.h"
 
 using namespace cohort;

@@ -4,9 +4,9 @@
 // in-memory plant.
 #include <QtTest>
 
-#include "services/alarms/service.h"
-#include "services/news/service/service.h"
-#include "services/remote_execution/service.h"
+#include "services/running/alarms/service.h"
+#include "services/running/news/service.h"
+#include "services/running/remote_execution/service.h"
 #include "unit/services/service_plant.h"
 
 using namespace cohort;

@@ -5,9 +5,9 @@
 
 #include "platform/store/memory_store.h"
 #include "service_plant.h"
-#include "services/dispatch/rules/obstacles.h"
-#include "services/scheduling/member/service.h"
-#include "services/station_service/station_owner.h"
+#include "services/clients/station_service/station_owner.h"
+#include "services/plant_book/rules/obstacles.h"
+#include "services/running/scheduling/member/service.h"
 
 using namespace cohort;
 using namespace cohort::services::dispatch;

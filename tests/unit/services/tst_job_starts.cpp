@@ -4,12 +4,12 @@
 #include <QtTest>
 
 #include "platform/base/feature_table.h"
-#include "services/dispatch/plant_book.h"
-#include "services/dispatch/rules/permits.h"
-#include "services/dispatch/rules/recovery.h"
-#include "services/scheduling/driver/order_alarms.h"
-#include "services/scheduling/driver/requests.h"
-#include "services/scheduling/queries/answers.h"
+#include "services/plant_book/plant_book.h"
+#include "services/plant_book/rules/permits.h"
+#include "services/plant_book/rules/recovery.h"
+#include "services/running/scheduling/driver/order_alarms.h"
+#include "services/running/scheduling/driver/requests.h"
+#include "services/running/scheduling/queries/answers.h"
 #include "stations/station_words.h"
 #include "unit/stations/mini_fab.h"
 

@@ -2,14 +2,14 @@
 // the journal can store a book of any size.
 // Method: simulated members apply the same calls to logs of random sizes. An in-memory disk
 // enforces the real record size limit.
-#include "services/scheduling/state/log_comparison.h"
+#include "services/running/scheduling/state/log_comparison.h"
 
 #include <QtTest>
 
 #include "drills/large_book.h"
 #include "platform/base/rng.h"
 #include "platform/store/memory_store.h"
-#include "services/scheduling/state/legacy_journal.h"
+#include "services/running/scheduling/state/legacy_journal.h"
 #include "unit/stations/mini_fab.h"
 
 using namespace cohort;

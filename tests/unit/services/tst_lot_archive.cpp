@@ -3,9 +3,9 @@
 // and compare every query about every lot.
 #include <QtTest>
 
-#include "services/dispatch/types/limits.h"
-#include "services/scheduling/adapters/lot_archive_file.h"
-#include "services/scheduling/queries/answers.h"
+#include "services/plant_book/types/limits.h"
+#include "services/running/scheduling/adapters/lot_archive_file.h"
+#include "services/running/scheduling/queries/answers.h"
 #include "unit/dispatch/random_plant.h"
 #include "unit/stations/mini_fab.h"
 

@@ -10,9 +10,9 @@
 
 #include "platform/store/memory_store.h"
 #include "service_plant.h"
-#include "services/scheduling/adapters/lot_archive_file.h"
-#include "services/scheduling/api.h"
-#include "services/scheduling/member/service.h"
+#include "services/clients/scheduling/api.h"
+#include "services/running/scheduling/adapters/lot_archive_file.h"
+#include "services/running/scheduling/member/service.h"
 
 using namespace cohort;
 namespace dispatch = services::dispatch;

@@ -2,17 +2,17 @@
 // Method: apply commands to a plant book with manual tools, and read what the services derive.
 #include <QtTest>
 
-#include "services/dispatch/consequence.h"
-#include "services/dispatch/report.h"
-#include "services/recorder/api.h"
-#include "services/recorder/stays.h"
-#include "services/scheduling/driver/order_alarms.h"
-#include "services/scheduling/member/values.h"
-#include "services/scheduling/news/news.h"
-#include "services/scheduling/news/stall_watch.h"
-#include "services/scheduling/queries/answers.h"
-#include "services/scheduling/queries/list_answers.h"
-#include "services/shift/report_builder.h"
+#include "services/clients/recorder/api.h"
+#include "services/clients/recorder/stays.h"
+#include "services/clients/shift/report_builder.h"
+#include "services/plant_book/consequence.h"
+#include "services/plant_book/report.h"
+#include "services/running/scheduling/driver/order_alarms.h"
+#include "services/running/scheduling/member/values.h"
+#include "services/running/scheduling/news/news.h"
+#include "services/running/scheduling/news/stall_watch.h"
+#include "services/running/scheduling/queries/answers.h"
+#include "services/running/scheduling/queries/list_answers.h"
 #include "unit/dispatch/manual_line.h"
 
 using namespace cohort;

@@ -7,7 +7,7 @@
 #include "sensors/app/sensor_service.h"
 #include "sensors/runs/queries.h"
 #include "sensors/store/memory_store.h"
-#include "services/charts/service/service.h"
+#include "services/running/charts/service.h"
 #include "unit/dispatch/manual_line.h"
 
 using namespace cohort;

@@ -5,9 +5,9 @@
 
 #include "sensors/api.h"
 #include "service_plant.h"
-#include "services/alarms/service.h"
-#include "services/gateways/mqtt/gateway.h"
-#include "services/news/service/service.h"
+#include "services/running/alarms/service.h"
+#include "services/running/gateways/mqtt/gateway.h"
+#include "services/running/news/service.h"
 
 using namespace cohort;
 

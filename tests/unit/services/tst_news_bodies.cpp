@@ -2,7 +2,7 @@
 // Method: bodies as the services post them.
 #include <QTest>
 
-#include "services/news/bodies.h"
+#include "services/clients/news/bodies.h"
 
 using cohort::client::Message;
 using cohort::services::news::for_people;

@@ -4,9 +4,9 @@
 
 #include "sensors/api.h"
 #include "service_plant.h"
-#include "services/alarms/service.h"
-#include "services/gateways/notification/service.h"
-#include "services/news/service/service.h"
+#include "services/running/alarms/service.h"
+#include "services/running/gateways/notification/service.h"
+#include "services/running/news/service.h"
 
 using namespace cohort;
 using services::alarms::AlarmService;

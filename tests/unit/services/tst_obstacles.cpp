@@ -4,10 +4,10 @@
 #include <QtTest>
 
 #include "platform/base/feature_table.h"
-#include "services/alarms/alarm_table.h"
-#include "services/dispatch/plant_book.h"
-#include "services/dispatch/report.h"
-#include "services/scheduling/news/obstacle_watch.h"
+#include "services/plant_book/plant_book.h"
+#include "services/plant_book/report.h"
+#include "services/running/alarms/alarm_table.h"
+#include "services/running/scheduling/news/obstacle_watch.h"
 #include "unit/stations/mini_fab.h"
 
 using namespace cohort;

@@ -1,7 +1,7 @@
 // Goal: a tool's dispatch list and a lot's step agree with what the book accepts.
 #include <QTest>
 
-#include "services/scheduling/queries/operate_answers.h"
+#include "services/running/scheduling/queries/operate_answers.h"
 #include "unit/dispatch/manual_line.h"
 
 using namespace cohort;

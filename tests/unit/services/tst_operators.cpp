@@ -4,13 +4,13 @@
 #include <set>
 #include <sstream>
 
-#include "services/gate/api.h"
-#include "services/gate/gate.h"
-#include "services/gate/limits.h"
-#include "services/gate/password.h"
-#include "services/gate/roles.h"
-#include "services/operators/state.h"
-#include "services/scheduling/api.h"
+#include "services/clients/authorization/gate.h"
+#include "services/clients/authorization/limits.h"
+#include "services/clients/authorization/password.h"
+#include "services/clients/operators/api.h"
+#include "services/clients/operators/roles.h"
+#include "services/clients/scheduling/api.h"
+#include "services/running/operators/state.h"
 
 using namespace cohort;
 using namespace cohort::services::operators;

@@ -1,21 +1,21 @@
 // Goal: people's commands reach scheduling through operators alone, once each whoever dies, and
 // what operators knows outlives all its members. Method: both services on three sites of a plant in
 // memory; the coordinator of a command is killed between its two halves.
-#include "services/operators/service.h"
+#include "services/running/operators/service.h"
 
 #include <QtTest>
 
 #include "platform/store/memory_store.h"
 #include "platform/tools/replicated_data.h"
 #include "service_plant.h"
-#include "services/commands/model_preview.h"
-#include "services/gate/api.h"
-#include "services/gate/password.h"
-#include "services/gate/service_call.h"
-#include "services/scheduling/api.h"
-#include "services/scheduling/member/service.h"
-#include "services/sites/api.h"
-#include "services/station_service/api.h"
+#include "services/clients/authorization/password.h"
+#include "services/clients/commands/model_preview.h"
+#include "services/clients/operators/api.h"
+#include "services/clients/operators/service_call.h"
+#include "services/clients/scheduling/api.h"
+#include "services/clients/sites/api.h"
+#include "services/clients/station_service/api.h"
+#include "services/running/scheduling/member/service.h"
 #include "unit/tools/tool_house.h"
 
 using namespace cohort;

@@ -2,7 +2,7 @@
 // each way in which a job can end.
 #include <QTest>
 
-#include "services/station_service/order_results.h"
+#include "services/running/station_service/order_results.h"
 
 using namespace cohort;
 using namespace cohort::services::station_service;

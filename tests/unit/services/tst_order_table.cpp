@@ -3,8 +3,8 @@
 #include <QTest>
 
 #include "platform/base/rng.h"
-#include "services/station_service/order_table.h"
-#include "services/station_service/persistent_links.h"
+#include "services/running/station_service/order_table.h"
+#include "services/running/station_service/persistent_links.h"
 
 using namespace cohort;
 using services::station_service::link_owner;

@@ -1,10 +1,10 @@
 // Goal: the loss of one of two network paths, and its return, is told once each; nothing else is.
 // Method: the daemon's answers as messages, one after the other.
-#include "services/remote_execution/path_watch.h"
+#include "services/running/remote_execution/path_watch.h"
 
 #include <QtTest>
 
-#include "services/news/api.h"
+#include "services/clients/news/api.h"
 
 using namespace cohort;
 using namespace cohort::services;

@@ -4,10 +4,10 @@
 
 #include "platform/store/memory_store.h"
 #include "service_plant.h"
-#include "services/recipes/api.h"
-#include "services/scheduling/adapters/body_folder.h"
-#include "services/scheduling/api.h"
-#include "services/scheduling/member/service.h"
+#include "services/clients/recipes/api.h"
+#include "services/clients/scheduling/api.h"
+#include "services/running/scheduling/adapters/body_folder.h"
+#include "services/running/scheduling/member/service.h"
 
 using namespace cohort;
 namespace dispatch = services::dispatch;

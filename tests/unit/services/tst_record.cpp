@@ -9,12 +9,12 @@
 #include "platform/base/rng.h"
 #include "platform/tools/news.h"
 #include "random_commands.h"
-#include "services/news/api.h"
-#include "services/recorder/api.h"
-#include "services/recorder/limits.h"
-#include "services/recorder/record_files.h"
-#include "services/scheduling/news/news.h"
-#include "services/scheduling/queries/answers.h"
+#include "services/clients/news/api.h"
+#include "services/clients/recorder/api.h"
+#include "services/clients/recorder/limits.h"
+#include "services/running/recorder/record_files.h"
+#include "services/running/scheduling/news/news.h"
+#include "services/running/scheduling/queries/answers.h"
 #include "unit/stations/mini_fab.h"
 
 using namespace cohort;

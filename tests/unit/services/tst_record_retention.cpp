@@ -7,8 +7,8 @@
 
 #include "memory_shelf.h"
 #include "platform/base/rng.h"
-#include "services/app/record_shelf.h"
-#include "services/recorder/keeper.h"
+#include "services/programs/app/record_shelf.h"
+#include "services/running/recorder/keeper.h"
 
 namespace {
 

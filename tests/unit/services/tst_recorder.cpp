@@ -1,18 +1,18 @@
 // Goal: all members hold the same record, whoever dies and comes back, and a hole is told.
 // Method: the recorder and the news on three sites of a plant in memory; disks outlive processes.
-#include "services/recorder/service.h"
+#include "services/running/recorder/service.h"
 
 #include <QtTest>
 
 #include "memory_shelf.h"
 #include "service_plant.h"
-#include "services/alarms/service.h"
-#include "services/news/api.h"
-#include "services/news/service/service.h"
-#include "services/operators/service.h"
-#include "services/recorder/api.h"
-#include "services/recorder/record_files.h"
-#include "services/shift/reader.h"
+#include "services/clients/news/api.h"
+#include "services/clients/recorder/api.h"
+#include "services/clients/shift/reader.h"
+#include "services/running/alarms/service.h"
+#include "services/running/news/service.h"
+#include "services/running/operators/service.h"
+#include "services/running/recorder/record_files.h"
 #include "unit/tools/tool_house.h"
 
 using namespace cohort;

@@ -4,10 +4,10 @@
 #include <QtTest>
 
 #include "platform/tools/group_rpc.h"
-#include "services/gate/gate.h"
-#include "services/remote_execution/api.h"
-#include "services/remote_execution/placement.h"
-#include "services/remote_execution/service.h"
+#include "services/clients/authorization/gate.h"
+#include "services/clients/remote_execution/api.h"
+#include "services/clients/remote_execution/placement.h"
+#include "services/running/remote_execution/service.h"
 #include "unit/services/service_plant.h"
 #include "unit/tools/tool_house.h"
 

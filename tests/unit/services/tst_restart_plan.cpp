@@ -1,6 +1,6 @@
 // Goal: a missing member is asked for soon, not too often, and given up visibly.
 // Method: the pure plan, told the time and who is there.
-#include "services/restart/restart_plan.h"
+#include "services/running/restart/restart_plan.h"
 
 #include <QtTest>
 

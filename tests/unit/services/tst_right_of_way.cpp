@@ -1,6 +1,6 @@
 // Goal: vehicles that share blocks never meet in one and never wait for each other in a circle.
 // Method: random layouts and random moves, each vehicle ended at a random moment.
-#include "services/transport/blocks/right_of_way.h"
+#include "services/clients/transport/blocks/right_of_way.h"
 
 #include <QtTest>
 
@@ -8,7 +8,7 @@
 #include <tuple>
 
 #include "platform/base/rng.h"
-#include "services/planning/offline_plant.h"
+#include "services/planning/forecast/offline_plant.h"
 #include "stations/model/way.h"
 #include "stations/simulated/machine.h"
 #include "unit/stations/mini_fab.h"

@@ -2,9 +2,9 @@
 // Method: compare them after random commands, and across failovers of three in-memory hosts.
 #include <QtTest>
 
-#include "services/dispatch/rules/obstacles.h"
-#include "services/scheduling/queries/answers.h"
-#include "services/scheduling/queries/list_answers.h"
+#include "services/plant_book/rules/obstacles.h"
+#include "services/running/scheduling/queries/answers.h"
+#include "services/running/scheduling/queries/list_answers.h"
 #include "unit/dispatch/random_plant.h"
 #include "unit/services/scheduling_hosts.h"
 

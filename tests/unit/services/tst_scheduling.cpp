@@ -1,15 +1,15 @@
 // Goal: lots go through the whole plant, each step once, whoever dies; a second start goes on.
 // Method: scheduling, emulsion, processing and transport on three sites of a plant in memory, the
 // Mini-Fab's machines outside of it; members and sites are killed on the way.
-#include "services/scheduling/member/service.h"
+#include "services/running/scheduling/member/service.h"
 
 #include <QtTest>
 
 #include "drills/large_book.h"
 #include "platform/store/memory_store.h"
 #include "service_plant.h"
-#include "services/gate/service_call.h"
-#include "services/scheduling/api.h"
+#include "services/clients/operators/service_call.h"
+#include "services/clients/scheduling/api.h"
 #include "stations/model/recipe_text.h"
 
 using namespace cohort;

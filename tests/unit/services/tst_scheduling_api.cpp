@@ -2,7 +2,7 @@
 // Method: round-trip every reply and command produced by random runs.
 #include <QtTest>
 
-#include "services/scheduling/queries/answers.h"
+#include "services/running/scheduling/queries/answers.h"
 #include "unit/dispatch/random_plant.h"
 #include "unit/stations/mini_fab.h"
 

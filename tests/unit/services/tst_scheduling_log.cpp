@@ -5,7 +5,7 @@
 
 #include "platform/tools/lost_logs.h"
 #include "scheduling_hosts.h"
-#include "services/scheduling/state/log_records.h"
+#include "services/running/scheduling/state/log_records.h"
 
 using namespace cohort;
 using namespace std::chrono_literals;

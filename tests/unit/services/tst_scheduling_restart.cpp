@@ -6,9 +6,9 @@
 
 #include "scheduling_hosts.h"
 #include "sensors/api.h"
-#include "services/commands/plant_origin.h"
-#include "services/gate/service_call.h"
-#include "services/news/service/service.h"
+#include "services/clients/commands/plant_origin.h"
+#include "services/clients/operators/service_call.h"
+#include "services/running/news/service.h"
 
 using namespace cohort;
 using namespace std::chrono_literals;

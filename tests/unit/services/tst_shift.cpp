@@ -4,11 +4,11 @@
 
 #include "platform/tools/news.h"
 #include "random_commands.h"
-#include "services/dispatch/report.h"
-#include "services/news/api.h"
-#include "services/scheduling/news/news.h"
-#include "services/shift/report_builder.h"
-#include "services/shift/sheet.h"
+#include "services/clients/news/api.h"
+#include "services/clients/shift/report_builder.h"
+#include "services/clients/shift/sheet.h"
+#include "services/plant_book/report.h"
+#include "services/running/scheduling/news/news.h"
 #include "unit/dispatch/manual_line.h"
 #include "unit/stations/mini_fab.h"
 

@@ -1,6 +1,6 @@
 // Goal: a failing sink is reported as lost after the grace period, even if clocks jump.
 // Method: feed status reports with fixed timestamps to the sink table.
-#include "services/gateways/forwarding/sink_table.h"
+#include "services/running/gateways/forwarding/sink_table.h"
 
 #include <QtTest>
 

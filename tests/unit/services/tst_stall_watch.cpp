@@ -4,7 +4,7 @@
 // fixed times.
 #include <QtTest>
 
-#include "services/scheduling/news/stall_watch.h"
+#include "services/running/scheduling/news/stall_watch.h"
 #include "unit/stations/mini_fab.h"
 
 using namespace cohort;

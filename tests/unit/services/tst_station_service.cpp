@@ -1,14 +1,14 @@
 // Goal: every job is started exactly once and every order answered, whoever dies at whatever phase.
 // Method: the real service on a plant in memory; drills stop the coordinator at a phase, then its
 // process or its whole site is killed.
-#include "services/station_service/service.h"
+#include "services/running/station_service/service.h"
 
 #include <QtTest>
 
 #include "service_plant.h"
-#include "services/gate/seal.h"
-#include "services/recipes/api.h"
-#include "services/station_service/protocol.h"
+#include "services/clients/authorization/seal.h"
+#include "services/clients/recipes/api.h"
+#include "services/clients/station_service/protocol.h"
 #include "stations/model/recipe_text.h"
 
 using namespace cohort;

@@ -1,11 +1,11 @@
 // Goal: from the record it is known which lots were worked on where, and when.
 // Method: entries as scheduling posts them, also such that lack their beginning or end.
-#include "services/recorder/api.h"
+#include "services/clients/recorder/api.h"
 
 #include <QTest>
 
-#include "services/news/api.h"
-#include "services/station_service/protocol.h"
+#include "services/clients/news/api.h"
+#include "services/clients/station_service/protocol.h"
 
 using namespace cohort;
 using namespace cohort::services;

@@ -1,6 +1,6 @@
 // Goal: plant time advances steadily despite clock steps and driver changes. Method: randomly step
 // the host clocks of three members and change the driver.
-#include "services/scheduling/driver/steady_time.h"
+#include "services/running/scheduling/driver/steady_time.h"
 
 #include <QtTest>
 #include <array>

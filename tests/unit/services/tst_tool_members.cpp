@@ -6,8 +6,8 @@
 
 #include "sensors/api.h"
 #include "service_plant.h"
-#include "services/alarms/service.h"
-#include "services/news/service/service.h"
+#include "services/running/alarms/service.h"
+#include "services/running/news/service.h"
 #include "stations/model/limits.h"
 #include "stations/station_words.h"
 #include "unit/tools/tool_house.h"

@@ -3,7 +3,7 @@
 #include <QtTest>
 
 #include "service_plant.h"
-#include "services/station_service/tool_relay.h"
+#include "services/running/station_service/tool_relay.h"
 
 using namespace cohort;
 namespace station_service = services::station_service;

@@ -5,12 +5,12 @@
 #include <QtTest>
 
 #include "platform/base/rng.h"
-#include "services/dispatch/plant_book.h"
-#include "services/dispatch/rules/wafers.h"
-#include "services/dispatch/types/limits.h"
-#include "services/scheduling/adapters/lot_archive_file.h"
-#include "services/scheduling/queries/lot_lookup.h"
-#include "services/scheduling/queries/trace_answers.h"
+#include "services/plant_book/plant_book.h"
+#include "services/plant_book/rules/wafers.h"
+#include "services/plant_book/types/limits.h"
+#include "services/running/scheduling/adapters/lot_archive_file.h"
+#include "services/running/scheduling/queries/lot_lookup.h"
+#include "services/running/scheduling/queries/trace_answers.h"
 #include "unit/stations/mini_fab.h"
 
 using namespace cohort;

@@ -3,9 +3,9 @@
 // time.
 #include <QtTest>
 
-#include "services/dispatch/plant_book.h"
-#include "services/dispatch/rules/moves.h"
-#include "services/planning/offline_plant.h"
+#include "services/planning/forecast/offline_plant.h"
+#include "services/plant_book/plant_book.h"
+#include "services/plant_book/rules/moves.h"
 #include "stations/host/transfers.h"
 #include "stations/model/equipment_tables.h"
 #include "stations/simulated/transfer_words.h"

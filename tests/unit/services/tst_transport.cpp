@@ -4,8 +4,8 @@
 #include <QtTest>
 
 #include "service_plant.h"
-#include "services/station_service/protocol.h"
-#include "services/station_service/service.h"
+#include "services/clients/station_service/protocol.h"
+#include "services/running/station_service/service.h"
 
 using namespace cohort;
 namespace station_service = services::station_service;

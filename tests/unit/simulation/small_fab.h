@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "services/simulation/engine.h"
+#include "services/planning/simulation/engine.h"
 
 namespace cohort::services::simulation {
 

@@ -1,7 +1,7 @@
 /// Runs scenarios of small fabs for 200 days, with a 50-day warm-up and three seeds.
 #pragma once
 
-#include "services/simulation/study/outcome.h"
+#include "services/planning/simulation/study/outcome.h"
 #include "unit/simulation/small_fab.h"
 
 namespace cohort::services::simulation {

@@ -4,7 +4,7 @@
 // rate, and add one tool or person to each resource in turn.
 #include <map>
 
-#include "services/simulation/study/next_tool.h"
+#include "services/planning/simulation/study/next_tool.h"
 #include "unit/simulation/small_study.h"
 
 using namespace cohort::services::simulation;

@@ -4,9 +4,9 @@
 #include <QtTest>
 #include <numeric>
 
-#include "services/dispatch_rules/plant_fab.h"
-#include "services/planning/forecast_methods.h"
-#include "services/simulation/engine.h"
+#include "services/planning/forecast/forecast_methods.h"
+#include "services/planning/simulation/engine.h"
+#include "services/plant_book/dispatching/plant_fab.h"
 
 namespace {
 

@@ -6,11 +6,11 @@
 #include <cmath>
 
 #include "platform/base/rng.h"
-#include "services/dispatch_rules/loads.h"
-#include "services/dispatch_rules/plant_fab.h"
-#include "services/planning/forecast_methods.h"
-#include "services/simulation/config/fab_reader.h"
-#include "services/simulation/config/fab_writer.h"
+#include "services/planning/forecast/forecast_methods.h"
+#include "services/planning/simulation/config/fab_reader.h"
+#include "services/planning/simulation/config/fab_writer.h"
+#include "services/plant_book/dispatching/loads.h"
+#include "services/plant_book/dispatching/plant_fab.h"
 #include "unit/simulation/small_fab.h"
 
 namespace {

@@ -7,9 +7,9 @@
 #include <optional>
 #include <set>
 
-#include "services/dispatch_rules/plant_fab.h"
-#include "services/planning/offline_plant.h"
-#include "services/simulation/dispatcher/dispatcher.h"
+#include "services/planning/forecast/offline_plant.h"
+#include "services/planning/simulation/dispatcher/dispatcher.h"
+#include "services/plant_book/dispatching/plant_fab.h"
 #include "unit/stations/mini_fab.h"
 
 using namespace cohort;

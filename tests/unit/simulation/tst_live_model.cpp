@@ -1,15 +1,15 @@
 // Goal: a simulation model converts to an equivalent live plant, and every difference is reported.
 // Method: converts tests/bench/small-fab.toml, variants of it and SMT2020, and reads the files
 // back.
-#include "services/simulation/config/live_model.h"
+#include "services/planning/simulation/config/live_model.h"
 
 #include <QtTest>
 
 #include "program/paths.h"
-#include "services/simulation/config/fab_reader.h"
-#include "services/simulation/config/live_lots.h"
-#include "services/simulation/config/live_plant_writer.h"
-#include "services/simulation/tables/smt2020.h"
+#include "services/planning/simulation/config/fab_reader.h"
+#include "services/planning/simulation/config/live_lots.h"
+#include "services/planning/simulation/config/live_plant_writer.h"
+#include "services/planning/simulation/tables/smt2020.h"
 #include "stations/config/fab_file.h"
 
 using namespace cohort;

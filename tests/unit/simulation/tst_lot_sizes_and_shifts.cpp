@@ -2,9 +2,9 @@
 // effect, and survive conversion to a plant file.
 // Method: write small fabs as plant files, read them back, and compare runs with calculated
 // results.
-#include "services/dispatch_rules/lot_starts.h"
-#include "services/simulation/config/fab_reader.h"
-#include "services/simulation/config/fab_writer.h"
+#include "services/planning/simulation/config/fab_reader.h"
+#include "services/planning/simulation/config/fab_writer.h"
+#include "services/plant_book/dispatching/lot_starts.h"
 #include "unit/simulation/small_fab.h"
 
 using namespace cohort::services::simulation;

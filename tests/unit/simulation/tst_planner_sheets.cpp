@@ -1,8 +1,8 @@
 // Goal: spreadsheet exports are parsed correctly, and every error is reported with its location.
 // Method: parse small tables in each common format.
 #include "program/paths.h"
-#include "services/simulation/config/fab_writer.h"
-#include "services/simulation/sheets/planner_sheets.h"
+#include "services/planning/simulation/config/fab_writer.h"
+#include "services/planning/simulation/sheets/planner_sheets.h"
 #include "unit/simulation/small_fab.h"
 
 using namespace cohort::services::simulation;

@@ -1,13 +1,13 @@
 // Goal: a simulation of a plant file over several months gives the same results as the live
 // dispatcher.
 // Method: run the bundled example plants both in the simulation and with live dispatching
-// (services/planning).
+// (services/planning/forecast).
 #include <cmath>
 
-#include "services/dispatch_rules/loads.h"
-#include "services/dispatch_rules/plant_fab.h"
-#include "services/planning/offline_plant.h"
-#include "services/simulation/summary.h"
+#include "services/planning/forecast/offline_plant.h"
+#include "services/planning/simulation/summary.h"
+#include "services/plant_book/dispatching/loads.h"
+#include "services/plant_book/dispatching/plant_fab.h"
 #include "unit/simulation/small_fab.h"
 #include "unit/stations/mini_fab.h"
 

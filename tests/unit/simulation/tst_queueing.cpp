@@ -3,7 +3,7 @@
 // confidence interval of the mean.
 #include <cmath>
 
-#include "services/simulation/summary.h"
+#include "services/planning/simulation/summary.h"
 #include "unit/simulation/small_fab.h"
 
 using namespace cohort::services::simulation;

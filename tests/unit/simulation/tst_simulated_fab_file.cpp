@@ -2,10 +2,10 @@
 // with their locations.
 // Method: compare full runs before and after the round trip, using the bundled example plants and
 // SMT2020 (if available in COHORT_TEST_DATA).
-#include "services/dispatch_rules/plant_fab.h"
-#include "services/simulation/config/fab_reader.h"
-#include "services/simulation/config/fab_writer.h"
-#include "services/simulation/tables/smt2020.h"
+#include "services/planning/simulation/config/fab_reader.h"
+#include "services/planning/simulation/config/fab_writer.h"
+#include "services/planning/simulation/tables/smt2020.h"
+#include "services/plant_book/dispatching/plant_fab.h"
 #include "unit/simulation/small_fab.h"
 #include "unit/stations/mini_fab.h"
 

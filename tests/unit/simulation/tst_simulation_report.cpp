@@ -2,9 +2,9 @@
 // Method: simulate a three-tool fab, search the generated page and sum the recorded activity.
 #include <numeric>
 
-#include "services/simulation/report/chart.h"
-#include "services/simulation/report/figures.h"
-#include "services/simulation/report/page.h"
+#include "services/planning/simulation/report/chart.h"
+#include "services/planning/simulation/report/figures.h"
+#include "services/planning/simulation/report/page.h"
 #include "unit/simulation/small_study.h"
 
 using namespace cohort::services::simulation;

@@ -5,10 +5,10 @@
 #include <cmath>
 #include <sstream>
 
-#include "services/dispatch_rules/loads.h"
-#include "services/simulation/config/fab_writer.h"
-#include "services/simulation/summary.h"
-#include "services/simulation/tables/smt2020.h"
+#include "services/planning/simulation/config/fab_writer.h"
+#include "services/planning/simulation/summary.h"
+#include "services/planning/simulation/tables/smt2020.h"
+#include "services/plant_book/dispatching/loads.h"
 #include "unit/simulation/small_fab.h"
 
 using namespace cohort::services::simulation;

@@ -1,7 +1,7 @@
 // Goal: reported figures follow their definitions, and what-if changes do what they say.
 // Method: use fabs whose results can be calculated, and seeded random input for the histogram and
 // the change parser.
-#include "services/simulation/study/operating_curve.h"
+#include "services/planning/simulation/study/operating_curve.h"
 #include "unit/simulation/small_study.h"
 
 using namespace cohort::services::simulation;

@@ -7,7 +7,7 @@
 #include <iterator>
 
 #include "program/paths.h"
-#include "services/plant_sheets/converter.h"
+#include "services/planning/plant_sheets/converter.h"
 #include "unit/table_files/sample_workbook.h"
 
 namespace {

@@ -5,7 +5,7 @@
 #include <QtTest>
 
 #include "plant_harness.h"
-#include "services/news/service/service.h"
+#include "services/running/news/service.h"
 
 using namespace cohort;
 using services::news::NewsService;

@@ -6,7 +6,7 @@
 #include "platform/tools/replicated_data.h"
 #include "platform/tools/state_transfer.h"
 #include "protocol.h"
-#include "services/remote_execution/api.h"
+#include "services/clients/remote_execution/api.h"
 #include "table.h"
 
 using namespace cohort;

@@ -6,7 +6,7 @@
 #include "platform/tools/logged_group.h"
 #include "platform/tools/replicated_data.h"
 #include "protocol.h"
-#include "services/remote_execution/api.h"
+#include "services/clients/remote_execution/api.h"
 #include "table.h"
 
 using namespace cohort;

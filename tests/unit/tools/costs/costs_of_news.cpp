@@ -2,7 +2,7 @@
 #include "platform/tools/news.h"
 #include "platform/tools/news_desk.h"
 #include "platform/tools/plant_level.h"
-#include "services/news/service/service.h"
+#include "services/running/news/service.h"
 
 using namespace cohort;
 using services::news::NewsService;

@@ -1,6 +1,0 @@
-# Signatures and the gate through which every service accepts user commands. The client calls in this folder are
-# part of services_protocols.
-cohort_add_library(gate LAYER services
-  SOURCES chain.cpp chain.h gate.cpp gate.h password.cpp password.h seal.cpp seal.h session_file.cpp session_file.h workstation.h
-  DEPS base wire
-  EXTERNAL OpenSSL::Crypto ${COHORT_ARGON2} fmt::fmt)

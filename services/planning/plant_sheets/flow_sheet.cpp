@@ -1,0 +1,404 @@
+#include "services/planning/plant_sheets/flow_sheet.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+#include <iterator>
+
+#include "sensors/table/column_usage.h"
+#include "services/planning/plant_sheets/column_inference.h"
+#include "services/planning/plant_sheets/spec_text.h"
+
+namespace cohort::services::sheets {
+namespace {
+
+constexpr double kMaxMinutes = 7 * 24 * 60;
+
+bool is_formula_error(std::string_view text) {
+  return text.starts_with('#') && table::is_missing_value(text);
+}
+
+/// Parses h:mm:ss, or two parts if the column's unit says what they are. Returns minutes.
+std::optional<double> parse_clock_time(std::string_view text, std::string_view unit) {
+  const std::vector<std::string> parts = split_cell(text, {":"});
+  double scale = 0;
+  if (parts.size() == 3 || table::is_one_of(unit, {"h", "hmm", "hhmm"})) scale = 60;
+  if (parts.size() == 2 && table::is_one_of(unit, {"min", "mss", "mmss"})) scale = 1;
+  if (scale == 0 || parts.size() < 2 || parts.size() > 3) return std::nullopt;
+  double total = 0;
+  for (const std::string& part : parts) {
+    const auto number = table::parse_quantity(part, table::DecimalMark::kPoint);
+    if (!number || !number->unit.empty()) return std::nullopt;
+    total += number->value * scale;
+    scale /= 60;
+  }
+  return total;
+}
+
+/// Parses "1 h 30 min", "~2 h" or "max 4 h". Returns minutes.
+std::optional<double> parse_worded_duration(std::string_view written) {
+  std::string text = table::lowercase(written);
+  for (const std::string_view word :
+       {"<=", "<", "\u2264", "~", "approx.", "approx", "ca.", "max.", "max", "within"}) {
+    if (const std::size_t at = text.find(word);
+        at != std::string::npos && (at == 0 || word == "max")) {
+      text.erase(at, word.size());
+    }
+  }
+  double total = 0;
+  std::string_view rest = table::trimmed(text);
+  if (rest.empty()) return std::nullopt;
+  while (!rest.empty()) {
+    const std::size_t unit = std::min(rest.find_first_not_of("0123456789."), rest.size());
+    const std::size_t end = std::min(rest.find_first_of("0123456789", unit), rest.size());
+    const auto number = table::parse_quantity(rest.substr(0, unit), table::DecimalMark::kPoint);
+    const auto scale = minutes_per_unit(rest.substr(unit, end - unit));
+    if (!number || !scale || rest.substr(unit, end - unit).contains('-')) return std::nullopt;
+    total += number->value * *scale;
+    rest.remove_prefix(end);
+  }
+  return total;
+}
+
+}  // namespace
+
+FlowSheet::FlowSheet(table::Table input, const ColumnChoice& choice, SheetKind kind,
+                     std::string title, const Settings& settings, ConversionLog& log)
+    : table_(std::move(input)),
+      columns_(choice.columns),
+      kind_(kind),
+      title_(std::move(title)),
+      settings_(&settings),
+      log_(&log) {
+  if (table_.layout().data_rows > kMaxRows) {
+    log.error(fmt::format("{}: a sheet can have at most {} rows", name(), kMaxRows));
+  } else {
+    read_rows(choice.subheading_line);
+  }
+  report_columns(choice);
+}
+
+void FlowSheet::read_rows(std::int64_t subheading_line) {
+  for (table::Row row;;) {
+    const auto read = table_.next(row);
+    if (read && !*read) return;
+    if (!read) {
+      log_->error(fmt::format("{}:{}: {}", name(), row.line, read.error().text));
+      continue;
+    }
+    if (row.line == subheading_line) continue;
+    // An unquoted separator shifts all later cells of its row.
+    for (std::size_t i = header().cells.size(); i < row.cells.size(); ++i) {
+      if (row.text(i).empty() || table_.layout().separator == 0) continue;
+      log_->error(
+          fmt::format("{}: the row has more cells than the header; put quotes around text that "
+                      "contains '{}', or give the column a heading",
+                      table_.location(row.line, i), table_.layout().separator));
+      break;
+    }
+    for (const auto& [column, used] : columns_) {
+      if (column == Column::kUnused || !is_formula_error(row.text(used.front()))) continue;
+      error(row, column, fmt::format("the spreadsheet's formula failed: {}", cell(row, column)));
+    }
+    rows_.push_back(row);
+  }
+}
+
+/// Returns the meaning that the cells of an unused column suggest.
+std::string FlowSheet::suggest_column(std::size_t index) const {
+  using enum Column;
+  std::vector<table::Row> filled;
+  std::ranges::copy_if(rows_, std::back_inserter(filled), [&](const table::Row& row) {
+    return row.filled_cells() > 1 && !cell_at(row, index).empty();
+  });
+  const auto has_limits = [index](const table::Row& row) {
+    return looks_like_limits(row.text(index));
+  };
+  const auto is_measured = [this](const table::Row& row) { return !cell(row, kParameter).empty(); };
+  if (std::ranges::any_of(filled, has_limits) && has_content(filled, index, Content::kLimits)) {
+    return "Spec";
+  }
+  const bool lacks_limits = !has(kSpec) && !has(kTolerance) && !(has(kLsl) && has(kUsl));
+  if (lacks_limits && !filled.empty() && std::ranges::all_of(filled, is_measured) &&
+      has_content(filled, index, Content::kNumbers)) {
+    return has(kLsl) ? "USL" : "LSL";
+  }
+  if (!has(kTime) && kind_ == SheetKind::kRoutes &&
+      minutes_per_unit(table_.columns()[index].unit)) {
+    return "Time";
+  }
+  return kind_ == SheetKind::kRoutes ? "Instructions" : "COLUMN";
+}
+
+void FlowSheet::report_columns(const ColumnChoice& choice) const {
+  table::ColumnUsage usage;
+  const bool matters = kind_ == SheetKind::kRoutes || kind_ == SheetKind::kMeasurements;
+  std::set<std::size_t> assigned;
+  for (const auto& [column, used] : columns_) assigned.insert(used.begin(), used.end());
+  for (std::size_t i = 0; i < table_.columns().size(); ++i) {
+    const table::InputColumn& column = table_.columns()[i];
+    if (column.is_empty() || assigned.contains(i)) continue;
+    const std::string heading = table::excerpt(column.heading);
+    if (matters) {
+      const std::string meaning = suggest_column(i);
+      const std::string advice = fmt::format(
+          "use it with --column '{0}.{1}={2}'{3}, or confirm this with --column '{0}.Unused={2}'",
+          name_of(kind_), meaning, heading, meaning == "LSL" ? " (or USL, Target or Sites)" : "");
+      if (table::is_one_of(meaning, {"Spec", "LSL", "USL"})) {
+        usage.ignore(i, "");
+        log_->error(fmt::format("{}: column '{}' seems to hold limits, but is not used; {}",
+                                table_.location(header().line, i), heading, advice));
+      } else {
+        usage.warn(i, advice);
+      }
+    } else if (kind_ == SheetKind::kTools && column.is_numeric() && !has(Column::kMaxLots)) {
+      usage.warn(i, fmt::format("if it is the number of lots per batch, add --column "
+                                "'tools.MaxLots={}'",
+                                heading));
+    } else {
+      usage.ignore(i, "");
+    }
+  }
+  for (const auto& [column, used] : columns_) {
+    for (const std::size_t index : used) {
+      if (column == Column::kUnused) {
+        usage.ignore(index, "--column");
+      } else if (column == Column::kSequence && used == indexes(Column::kOp)) {
+        usage.use(index, "Op and Sequence");
+      } else {
+        const bool is_inferred = choice.inferred.contains(index);
+        usage.use(index, fmt::format("{}{}", name_of(column), is_inferred ? " (inferred)" : ""),
+                  is_duration(column) ? time_unit(column) : "");
+        if (!is_inferred || table_.columns()[index].is_empty()) continue;
+        log_->infer(
+            fmt::format("'{}' as {}", table::excerpt(header().text(index)), name_of(column)));
+      }
+    }
+  }
+  table::ReadReport report = usage.report(table_);
+  report.lines.front() += fmt::format("; read as {}", name_of(kind_));
+  if (choice.subheading_line != 0) {
+    report.lines.push_back(fmt::format("  line {}: further headings", choice.subheading_line));
+  }
+  for (std::string& line : report.lines) log_->note(std::move(line));
+  for (std::string& warning : report.warnings) log_->warn(std::move(warning));
+}
+
+bool FlowSheet::has(Column column) const {
+  return columns_.contains(column) || find_setting(settings_->defaults, kind_, column) != nullptr;
+}
+
+bool FlowSheet::is_mapped(Column column, std::size_t index) const {
+  return std::ranges::any_of(settings_->columns, [&](const Setting& setting) {
+    return setting.kind == kind_ && setting.column == column &&
+           names_heading(setting, header().text(index));
+  });
+}
+
+bool FlowSheet::is_used(std::size_t index) const {
+  return std::ranges::any_of(columns_, [index](const auto& entry) {
+    return entry.first != Column::kUnused && std::ranges::count(entry.second, index) > 0;
+  });
+}
+
+std::vector<std::size_t> FlowSheet::indexes(Column column) const {
+  const auto found = columns_.find(column);
+  return found == columns_.end() ? std::vector<std::size_t>() : found->second;
+}
+
+std::string FlowSheet::heading_unit(Column column) const {
+  const auto found = columns_.find(column);
+  if (found == columns_.end()) return {};
+  const std::string& unit = table_.columns()[found->second.front()].unit;
+  // The brackets of "Spec (max)" or "Limits (LSL-USL)" hold no unit.
+  const bool is_qualifier =
+      table::is_one_of(compact(unit),
+                       {"max", "lower", "upper", "lsl", "usl", "minmax", "lslusl"}) ||
+      (column == Column::kLsl && compact(header().text(found->second.front())) == "specmin");
+  return is_qualifier ? "" : unit;
+}
+
+std::string FlowSheet::time_unit(Column column) const {
+  if (const Setting* const given = find_setting(settings_->units, kind_, column)) {
+    return given->value;
+  }
+  const auto found = columns_.find(column);
+  if (found == columns_.end()) return {};
+  const table::InputColumn& input = table_.columns()[found->second.front()];
+  return input.unit.empty() ? trailing_time_unit(input.name) : input.unit;
+}
+
+std::string_view FlowSheet::cell_at(const table::Row& row, std::size_t index) const {
+  return is_blank_cell(row.text(index)) ? std::string_view() : row.text(index);
+}
+
+std::string_view FlowSheet::cell(const table::Row& row, Column column) const {
+  const auto found = columns_.find(column);
+  return found == columns_.end() ? std::string_view() : cell_at(row, found->second.front());
+}
+
+std::string_view FlowSheet::text(const table::Row& row, Column column) const {
+  const std::string_view written = cell(row, column);
+  const Setting* const fallback = find_setting(settings_->defaults, kind_, column);
+  return written.empty() && fallback != nullptr ? std::string_view(fallback->value) : written;
+}
+
+void FlowSheet::fill_down(table::Row& row, const table::Row& above) const {
+  for (const auto& [column, used] : columns_) {
+    const bool fills = find_setting(settings_->fill_down, kind_, column) != nullptr;
+    for (const std::size_t index : used) {
+      const bool repeats = is_ditto_mark(row.text(index)) || (fills && row.text(index).empty());
+      if (!repeats || index >= above.cells.size() || above.text(index).empty()) continue;
+      row.cells.resize(std::max(row.cells.size(), index + 1));
+      row.cells[index] = above.cells[index];
+      log_->note_row(name(), row.line, fmt::format("{} is repeated from above", name_of(column)));
+    }
+  }
+}
+
+std::optional<table::Quantity> FlowSheet::quantity(const table::Row& row, Column column) const {
+  if (text(row, column).empty()) return std::nullopt;
+  if (cell(row, column).empty()) return parse_part(row, column, text(row, column));
+  const auto parsed = table_.quantity(row, columns_.at(column).front());
+  if (parsed) return *parsed;
+  error(row, column, parsed.error().text);
+  return std::nullopt;
+}
+
+std::optional<table::Quantity> FlowSheet::parse_part(const table::Row& row, Column column,
+                                                     std::string_view part) const {
+  using enum table::NumberShape;
+  const table::NumberShape shape = table::classify_number(part).shape;
+  const bool is_ambiguous =
+      shape == kAmbiguousComma || (shape == kAmbiguousPoint && table_.layout().separator == ';');
+  if (is_ambiguous && !settings_->decimal_mark) {
+    error(row, column,
+          fmt::format("'{}' may have a decimal mark or a thousands separator; specify --decimal "
+                      "point or --decimal comma",
+                      table::excerpt(part)));
+    return std::nullopt;
+  }
+  const auto detected =
+      shape == kDecimalComma ? table::DecimalMark::kComma : table::DecimalMark::kPoint;
+  const auto parsed = table::parse_quantity(part, settings_->decimal_mark.value_or(detected));
+  if (parsed) return *parsed;
+  error(row, column, fmt::format("'{}' {}", table::excerpt(part), parsed.error().text));
+  return std::nullopt;
+}
+
+std::optional<int> FlowSheet::count(const table::Row& row, Column column, int min, int max) const {
+  const auto parsed = quantity(row, column);
+  if (!parsed) return std::nullopt;
+  const std::string unit = parsed->unit.empty() ? heading_unit(column) : std::string(parsed->unit);
+  if (column == Column::kMaxLots && compact(unit).starts_with("wafer")) {
+    error(row, column, "the batch size is in wafers; give it in lots");
+    return std::nullopt;
+  }
+  const double value = parsed->value;
+  if (value >= min && value <= max && value == std::floor(value) && parsed->unit != "%") {
+    return static_cast<int>(value);
+  }
+  error(row, column,
+        fmt::format("{} must be a whole number from {} to {}, not '{}'", name_of(column), min, max,
+                    table::excerpt(text(row, column))));
+  return std::nullopt;
+}
+
+Result<double> FlowSheet::parse_minutes(const table::Row& row, Column column) const {
+  const std::string_view written = text(row, column);
+  const auto fail = [written](const std::string& problem) {
+    return make_error(Errc::kInvalidArgument,
+                      fmt::format("'{}' {}", table::excerpt(written), problem));
+  };
+  std::string unit = time_unit(column);
+  if (written.contains(':')) {
+    if (const auto total = parse_clock_time(written, compact(unit))) return *total;
+    return fail(fmt::format(
+        "is not a clear duration; write h:mm:ss, or add --unit {0}=h for h:mm or --unit {0}=min "
+        "for m:ss",
+        option_name(column)));
+  }
+  if (const auto total = parse_worded_duration(written)) return *total;
+  const auto mark = settings_->decimal_mark.value_or(table::DecimalMark::kPoint);
+  const auto parsed = cell(row, column).empty() ? table::parse_quantity(written, mark)
+                                                : table_.quantity(row, columns_.at(column).front());
+  if (!parsed && table::is_digit(written.front())) return std::unexpected(parsed.error());
+  if (parsed && !parsed->unit.empty()) unit = parsed->unit;
+  if (const auto scale = minutes_per_unit(unit); parsed && scale) return parsed->value * *scale;
+  if (!parsed || !parsed->unit.empty()) {
+    return fail("is not a duration; write a number with s, min, h or d");
+  }
+  const std::string advice = fmt::format(
+      "{} has no known unit of time; add --unit {}=min (or s, h, d), or put the unit in the "
+      "heading",
+      name_of(column), option_name(column));
+  if (column != Column::kTime) return make_error(Errc::kInvalidArgument, advice);
+  log_->warn(fmt::format("{}: {}. Minutes are assumed", location(header(), column), advice));
+  return parsed->value;
+}
+
+std::optional<double> FlowSheet::minutes(const table::Row& row, Column column) const {
+  if (text(row, column).empty()) return std::nullopt;
+  const Result<double> total = parse_minutes(row, column);
+  if (total && *total >= 0 && *total <= kMaxMinutes) return *total;
+  const std::string problem = total
+                                  ? fmt::format("{} must be between 0 and 7 days, not '{}'",
+                                                name_of(column), table::excerpt(text(row, column)))
+                                  : total.error().text;
+  if (column == Column::kTime) {
+    log_->warn(fmt::format("{}: the time is not used: {}", location(row, column), problem));
+  } else {
+    error(row, column, problem);
+  }
+  return std::nullopt;
+}
+
+std::string FlowSheet::location(const table::Row& row, Column column) const {
+  const auto found = columns_.find(column);
+  if (found == columns_.end()) return fmt::format("{}:{}", name(), row.line);
+  return table_.location(row.line, found->second.front());
+}
+
+std::string FlowSheet::option_name(Column column) const {
+  return fmt::format("{}.{}", name_of(kind_), name_of(column));
+}
+
+void FlowSheet::error(const table::Row& row, Column column, std::string_view text) const {
+  log_->error(fmt::format("{}: {}", location(row, column), text));
+}
+
+bool is_blank_cell(std::string_view text) {
+  return text.find_first_not_of('-') == std::string_view::npos ||
+         table::is_one_of(table::lowercase(text), {"\u2013", "\u2014", "n/a", "n.a.", "none"});
+}
+
+bool is_ditto_mark(std::string_view text) {
+  return table::is_one_of(table::lowercase(text), {"\"", "''", "\u3003", "\u201d", "ditto"});
+}
+
+std::string single_line(std::string_view text) {
+  std::string line;
+  for (const std::string& part : split_cell(text, {"\n", "\t"})) {
+    line += (line.empty() ? "" : " ") + part;
+  }
+  return line;
+}
+
+std::vector<std::string> split_cell(std::string_view text,
+                                    std::initializer_list<std::string_view> separators) {
+  std::vector<std::string> parts;
+  std::size_t start = 0;
+  for (std::size_t at = 0; at <= text.size(); ++at) {
+    const auto* const separator = std::ranges::find_if(
+        separators, [&](std::string_view each) { return text.substr(at).starts_with(each); });
+    if (separator == separators.end() && at < text.size()) continue;
+    const std::string_view part = table::trimmed(text.substr(start, at - start));
+    if (!part.empty()) parts.emplace_back(part);
+    if (separator != separators.end()) at += separator->size() - 1;
+    start = at + 1;
+  }
+  return parts;
+}
+
+}  // namespace cohort::services::sheets

@@ -1,0 +1,95 @@
+/// One sheet with its columns identified. Private to this library.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sensors/table/table.h"
+#include "services/planning/plant_sheets/columns.h"
+
+namespace cohort::services::sheets {
+
+/// The parsing functions return nullopt for an empty or invalid cell, and log an error if it is
+/// invalid.
+class FlowSheet {
+ public:
+  static constexpr std::int64_t kMaxRows = 100'000;
+
+  /// Reads all rows, and logs how each column is used. `title` is the name of the worksheet, or of
+  /// the file without its extension. Requires: `settings` and `log` outlive the sheet.
+  FlowSheet(table::Table input, const ColumnChoice& choice, SheetKind kind, std::string title,
+            const Settings& settings, ConversionLog& log);
+
+  SheetKind kind() const { return kind_; }
+  const std::string& name() const { return table_.name(); }
+  const std::string& title() const { return title_; }
+  const std::vector<table::Row>& rows() const { return rows_; }
+  const table::Row& header() const { return table_.layout().header; }
+  const Settings& settings() const { return *settings_; }
+  ConversionLog& log() const { return *log_; }
+
+  /// Returns true if the column has a heading or a --default.
+  bool has(Column column) const;
+  /// Returns true if a --column option gives this meaning to the column at `index`.
+  bool is_mapped(Column column, std::size_t index) const;
+  /// Returns true if the column at `index` has a meaning other than Unused.
+  bool is_used(std::size_t index) const;
+  /// Returns the indexes of the columns with this meaning.
+  std::vector<std::size_t> indexes(Column column) const;
+  /// Returns the unit in the column's heading or unit row, or an empty string.
+  std::string heading_unit(Column column) const;
+
+  /// Returns the cell as written, or an empty string for a placeholder such as "-" or "n/a".
+  std::string_view cell(const table::Row& row, Column column) const;
+  std::string_view cell_at(const table::Row& row, std::size_t index) const;
+  /// Returns the cell, or the column's --default if it is empty.
+  std::string_view text(const table::Row& row, Column column) const;
+  /// Copies the cells of `above` into the ditto marks of `row`, and into its empty cells in the
+  /// columns that --fill-down names.
+  void fill_down(table::Row& row, const table::Row& above) const;
+
+  std::optional<table::Quantity> quantity(const table::Row& row, Column column) const;
+  /// Parses a number that is only a part of a cell, such as one end of a range.
+  std::optional<table::Quantity> parse_part(const table::Row& row, Column column,
+                                            std::string_view part) const;
+  std::optional<int> count(const table::Row& row, Column column, int min, int max) const;
+  /// Parses a duration of up to a week. An unclear process time is only a warning, because it does
+  /// not affect what may be processed.
+  std::optional<double> minutes(const table::Row& row, Column column) const;
+
+  /// Returns "routes.csv:5:C", or "routes.csv:5" if the sheet has no such column.
+  std::string location(const table::Row& row, Column column) const;
+  /// Returns the column as options name it: "routes.Tool".
+  std::string option_name(Column column) const;
+  void error(const table::Row& row, Column column, std::string_view text) const;
+
+ private:
+  void read_rows(std::int64_t subheading_line);
+  void report_columns(const ColumnChoice& choice) const;
+  std::string suggest_column(std::size_t index) const;
+  std::string time_unit(Column column) const;
+  Result<double> parse_minutes(const table::Row& row, Column column) const;
+
+  table::Table table_;
+  ColumnMap columns_;
+  SheetKind kind_;
+  std::string title_;
+  const Settings* settings_;
+  ConversionLog* log_;
+  std::vector<table::Row> rows_;
+};
+
+/// Unlike table::is_missing_value(), accepts words such as "open" that can be names.
+bool is_blank_cell(std::string_view text);
+bool is_ditto_mark(std::string_view text);
+
+/// Replaces the line breaks of a wrapped cell with spaces.
+std::string single_line(std::string_view text);
+
+/// Splits a cell at any of the separators, and drops empty parts.
+std::vector<std::string> split_cell(std::string_view text,
+                                    std::initializer_list<std::string_view> separators);
+
+}  // namespace cohort::services::sheets

@@ -1,0 +1,48 @@
+#include "services/planning/plant_sheets/plant_template.h"
+
+#include <fmt/format.h>
+
+namespace cohort::services::sheets {
+namespace {
+
+// The site is not an inline table, because cohort-demo rewrites its `port` line if that is in use.
+constexpr std::string_view kPlantSettings =
+    R"(# The services, and the sites that run them. Keep this list above the first [table].
+services = [
+  # Lot tracking and dispatching.
+  {{ name = "scheduling", sites = [1] }},{1}
+  # Control of connected tools: emulsion runs tracks and scanners, processing runs the other tools.
+  {{ name = "emulsion", sites = [1] }}, {{ name = "processing", sites = [1] }},
+  # Events, alarms, sensor readings, control charts and the timeline that the console shows.
+  {{ name = "news", sites = [1] }}, {{ name = "alarms", sites = [1] }},
+  {{ name = "sensors", sites = [1] }}, {{ name = "charts", sites = [1] }},
+  {{ name = "recorder", sites = [1] }},
+  # Users and the audit trail; clock synchronization.
+  {{ name = "operators", sites = [1] }}, {{ name = "clock", sites = [1] }},
+  # Starts the other services.
+  {{ name = "remote-execution", sites = [1] }},
+]
+
+[plant]
+name = "{0}"
+clock_factor = {2}
+# time_zone = "Europe/Berlin"  # for displaying and entering dates; the default is UTC
+data_directory = "{0}-data"  # relative to this file
+
+# One site per host. A plant needs three sites to survive the loss of a host.
+[[sites]]
+number = 1
+name = "alpha"
+address = "127.0.0.1"
+port = 7401
+)";
+
+}  // namespace
+
+std::string format_plant_settings(std::string_view name, bool is_simulated) {
+  return fmt::format(
+      kPlantSettings, name, is_simulated ? R"( { name = "transport", sites = [1] },)" : "",
+      is_simulated ? "3600  # one plant hour per second; use 1 with real tools" : "1");
+}
+
+}  // namespace cohort::services::sheets

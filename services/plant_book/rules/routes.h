@@ -1,0 +1,70 @@
+/// Route versions (docs/protocol/lot.md). A lot keeps its original route version until an operator
+/// switches it to the current one, so editing a route never causes a lot to repeat or skip a step.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "platform/base/result.h"
+#include "services/plant_book/state/book.h"
+
+namespace cohort::services::dispatch {
+
+/// The route version of each lot after a model change.
+struct RouteAssignment {
+  std::map<std::uint32_t, EarlierRoute> earlier;
+  std::map<std::string, std::uint32_t> by_lot;  ///< New value of Lot::route, by lot name.
+  /// The lots that could not complete their route, grouped by reason.
+  std::map<std::string, std::vector<std::string>> obstacles;
+
+  const stations::Route& route_of(const stations::PlantModel& model, const Lot& lot) const;
+};
+/// Assigns route versions for a new model. Omits lots whose product is removed. Requires: a valid
+/// model.
+RouteAssignment assign_routes(const Book& book, const stations::PlantModel& model);
+
+/// Checks that older releases can apply the model: they limit its size, and at level 1 lots keep
+/// their step numbers but follow the new route. The sender must run this check, because members on
+/// different releases would not decide alike.
+/// Errors: kRefused.
+Result<void> check_model_supported(const Book& book, const stations::PlantModel& model);
+
+/// Returns true if an engineer has edited the route for one lot (docs/protocol/private-routes.md).
+bool is_private(const stations::Route& route);
+/// Works like stations::match_steps() for two routes of one model, which may be private. A replaced
+/// step matches the step that it replaces, and an inserted step only one with its label and recipe.
+std::vector<std::uint16_t> match_versions(const stations::PlantModel& model,
+                                          const stations::Route& from, const stations::Route& to);
+/// Explains why the plant cannot run this variant of one of its recipes. Returns an empty string if
+/// it can, or if `variant` is empty.
+std::string find_variant_problem(const stations::PlantModel& model, const stations::Recipe& recipe,
+                                 const std::string& variant);
+
+/// Formats lot names, such as "lot A-1" or "lots and 3 more".
+std::string lots_text(const std::vector<std::string>& lots);
+/// Formats the lot's route version, such as "route bay", "route bay as it was until 0 d 03:12" or
+/// "a private route based on bay".
+std::string route_text(const Book& book, const Lot& lot);
+std::string route_text(const EarlierRoute& version, bool with_seconds = false);
+/// Names a step as people know it: "op 1090", or "step 5" if it has no label.
+std::string step_name(const stations::Route& route, std::uint16_t step);
+/// Formats the lot's next step, such as "S4 (implant-well)" or "the exit transfer".
+std::string step_text(const Book& book, const Lot& lot);
+/// Lists the steps that the lot skips or repeats if it continues at `next_step` of the current
+/// route.
+std::string difference_text(const Book& book, const Lot& lot, std::uint16_t next_step);
+
+// ---- private to this library
+
+struct Change;
+class Queues;
+struct ChangeRoute;
+struct UseLevel;
+
+Result<void> carry_out(Change& change, const ChangeRoute& to);
+Result<void> carry_out(Change& change, const UseLevel& use);
+/// Deletes the old route versions that no lot uses.
+void drop_routes_without_lots(Book& book, const Queues& queues);
+
+}  // namespace cohort::services::dispatch

@@ -1,0 +1,35 @@
+/// Ends the jobs that people have tracked in, and undoes mistaken track-outs
+/// (docs/protocol/manual-jobs.md).
+#pragma once
+
+#include <vector>
+
+#include "services/plant_book/rules/change.h"
+
+namespace cohort::services::dispatch {
+
+/// Returns the measurements that the track-out of the lot's next step must supply: those for which
+/// no connected tool has reported values. Requires: the lot has a step left.
+std::vector<stations::PlannedMeasurement> values_to_enter(const Book& book, const Lot& lot);
+
+/// Returns true if a tool's result leaves a hand-loaded job open, because a step has measurements
+/// of its own that the tool did not report. Its values and run are then sent with the track-outs.
+bool needs_typed_values(const Book& book, const Order& order, const OrderDone& done);
+
+/// Returns the step whose track-out can still be undone, or zero if there is none.
+std::uint16_t undoable_step(const Book& book, const Lot& lot);
+
+/// Returns true if only its connected tool can end the job, so that AbortStep is a request.
+bool is_run_by_tool(const Order& order);
+
+// ---- private to this library
+
+Result<void> carry_out(Change& change, const TrackOut& track_out);
+Result<void> carry_out(Change& change, const AbortStep& abort);
+Result<void> carry_out(Change& change, const UndoTrackOut& undo);
+Result<void> carry_out(Change& change, const ConfirmRun& confirm);
+
+/// Stores a tool's result until the lots are tracked out. Requires: needs_typed_values().
+void await_track_out(Book& book, Order& order, const OrderDone& done, PlantTime started_ms);
+
+}  // namespace cohort::services::dispatch

@@ -1,0 +1,28 @@
+/// Parses the measurements that a person enters at track-out (docs/protocol/manual-jobs.md).
+#pragma once
+
+#include <cstddef>
+#include <span>
+#include <string_view>
+
+#include "platform/base/result.h"
+#include "services/plant_book/types/lot.h"
+#include "stations/job_results.h"
+#include "stations/model/step_spec.h"
+
+namespace cohort::services::dispatch {
+
+/// Returns the number of wafers of the lot for which the measurement needs values.
+std::size_t required_wafers(const stations::PlannedMeasurement& planned, const Lot& lot);
+
+/// Parses a catalog::TextList of items "NAME[@SLOT]=VALUE[,VALUE...]", with one value per site. A
+/// verdict is "pass" or "fail". Without a slot, a verdict applies to all wafers that have none of
+/// their own, and numbers belong to one unidentified wafer.
+///
+/// Errors: kInvalidArgument, unless the items cover the whole plan and nothing else. Values outside
+/// their limits are not an error.
+Result<stations::JobResults> parse_typed_values(std::string_view list,
+                                                std::span<const stations::PlannedMeasurement> plan,
+                                                const Lot& lot);
+
+}  // namespace cohort::services::dispatch

@@ -1,0 +1,576 @@
+/// The commands to the plant's book. Commands travel as ordered updates of the
+/// scheduling group and stand in its log (docs/formats/plant-book.md).
+///
+/// Each describes its fields once, for the bytes and for the messages of people (`kCommand` is its
+/// name there): `io("reason", x.reason)`. `io.unless_default` leaves a field out of a message if it
+/// has its default; `io.own` and `io.own_text` describe fields that only members set. Commands
+/// without a name come from members only, and give their level as `kFeature`. The level of a named
+/// command is in its description (services/catalog/command.h).
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "platform/base/bytes.h"
+#include "platform/base/feature_table.h"
+#include "platform/base/levels.h"
+#include "platform/base/result.h"
+#include "services/plant_book/types/archive.h"
+#include "services/plant_book/types/attachments.h"
+#include "services/plant_book/types/chart_checks.h"
+#include "services/plant_book/types/enums.h"
+#include "services/plant_book/types/equipment_state.h"
+#include "services/plant_book/types/import_commands.h"
+#include "services/plant_book/types/lot.h"
+#include "services/plant_book/types/lot_values.h"
+#include "services/plant_book/types/manual_commands.h"
+#include "services/plant_book/types/route_edit.h"
+#include "services/plant_book/types/start_state.h"
+#include "stations/host/recipe_format.h"
+#include "stations/job_results.h"
+#include "stations/model/plant_model.h"
+
+namespace cohort::services::dispatch {
+
+// ---- lots
+
+/// Lots enter the plant now. With a name: one lot of this name; otherwise `count` lots with the
+/// product's next names ("Pa-052").
+struct ReleaseLots {
+  std::string product;
+  std::uint32_t count = 1;
+  std::string lot;
+  Priority priority = Priority::kNormal;
+  /// Optional settings, which need feature::kProcessRules. Zero selects the default.
+  struct Options {
+    std::uint32_t wafers = 0;
+    PlantTime due_in_ms = 0;  ///< Negative for a lot that is already overdue.
+    std::uint16_t step = 0;   ///< First step, for a lot whose earlier steps were done elsewhere.
+    bool operator==(const Options&) const = default;
+  } options = {};
+  /// Absolute due time, which overrides Options::due_in_ms unless zero. See drop_later_options().
+  PlantTime due_ms = 0;
+  /// The IDs of a single lot, as in LabelLot. See drop_later_options().
+  std::string box = {};
+  catalog::TextList wafer_ids = {};
+
+  static constexpr const char* kCommand = "release";
+  static void fields(auto& io, auto& x) {
+    io("product", x.product), io("count", x.count), io("lot", x.lot);
+    io.unless_default("priority", x.priority);
+    // The binary codec appends the options itself, and only if any is set.
+    if constexpr (!requires { io.kIsBinary; }) {
+      io.unless_default("wafers", x.options.wafers);
+      io.unless_default("due_in_ms", x.options.due_in_ms);
+      io.unless_default("step", x.options.step);
+      io.unless_default("due_ms", x.due_ms);
+      io.unless_default("box", x.box), io.unless_default("wafer_ids", x.wafer_ids);
+    }
+  }
+};
+/// A week's lots ("week") are planned, spread as the model says.
+struct ReleasePlan {
+  std::string plan = "week";
+  std::uint32_t lots_most = 0;  ///< only the first so many; 0: all
+  PlantTime from_ms = 0;        ///< the first release; earlier than now: now
+  std::uint64_t seed = 0;       ///< 0: evenly; other: each lot at random within its two hours
+
+  static constexpr const char* kCommand = "release-plan";
+  static void fields(auto& io, auto& x) {
+    io("plan", x.plan), io("lots", x.lots_most), io.own(x.from_ms, x.seed);
+  }
+};
+struct HoldLot {
+  std::string lot;
+  std::string reason;
+  std::uint16_t at_step = 0;  ///< once the lot has come there; 0: at once
+  /// Set by the scheduling service, and only with feature::kHoldKinds. It is not a message field.
+  std::optional<HoldCause> cause = std::nullopt;
+
+  /// Message field with which the charts service marks its holds (ChartHoldSource).
+  static constexpr const char* kChartField = "by_chart";
+
+  static constexpr const char* kCommand = "hold";
+  static void fields(auto& io, auto& x) {
+    io("lot", x.lot), io("reason", x.reason), io("step", x.at_step);
+  }
+};
+struct ReleaseHold {
+  std::string lot;
+  std::uint32_t hold = 0;   ///< its number; 0: the lot's only one
+  std::string reason = {};  ///< Optional; see drop_later_options().
+
+  static constexpr const char* kCommand = "release-hold";
+  static void fields(auto& io, auto& x) {
+    io("lot", x.lot), io("hold", x.hold);
+    if constexpr (!requires { io.kIsBinary; }) io.unless_default("reason", x.reason);
+  }
+};
+/// A person's comment, which is appended to the history of an active lot.
+struct CommentLot {
+  std::string lot;
+  std::string text;
+
+  static constexpr const char* kCommand = "comment";
+  static void fields(auto& io, auto& x) { io("lot", x.lot), io("text", x.text); }
+};
+struct CancelLot {
+  std::string lot;
+  std::string reason;
+
+  static constexpr const char* kCommand = "cancel";
+  static void fields(auto& io, auto& x) { io("lot", x.lot), io("reason", x.reason); }
+};
+struct SetPolicy {
+  std::string policy;
+
+  static constexpr const char* kCommand = "policy";
+  static void fields(auto& io, auto& x) { io("policy", x.policy); }
+};
+
+// ---- the results of orders
+
+/// The station began. Optional: shown to people, without effect on decisions.
+struct OrderStarted {
+  std::uint64_t order = 0;
+  std::string remark = {};  ///< about the station, for people; may be empty
+
+  static void fields(auto& io, auto& x) { io.own(x.order), io.own_text(x.remark); }
+};
+struct OrderDone {
+  std::uint64_t order = 0;
+  PlantTime started_ms = 0;  ///< at the station
+  PlantTime completed_ms = 0;
+  std::uint32_t duplicates_refused = 0;  ///< by the station, of this order's starts
+  std::optional<double> measured = std::nullopt;
+  /// Values by wafer, with feature::kWaferValues. Encoded after the other fields, and only if
+  /// present.
+  std::vector<LotValues> values = {};
+  /// All values, with feature::kNamedValues. If present, they are encoded last, and take precedence
+  /// over `measured` and `values`.
+  stations::JobResults results = {};
+
+  static void fields(auto& io, auto& x) {
+    io.own(x.order, x.started_ms, x.completed_ms, x.duplicates_refused, x.measured);
+  }
+};
+struct OrderFailed {
+  std::uint64_t order = 0;
+  /// True: the station did not begin, the lots wait again. False: it may have, the lots are held.
+  bool never_started = false;
+  std::string reason;
+  std::string position = {};  ///< of a vehicle that has reported it: its area
+
+  static void fields(auto& io, auto& x) {
+    io.own(x.order, x.never_started), io.own_text(x.reason), io.own(x.position);
+  }
+};
+/// A station that was given the order does not begin with it. For people, without effect on
+/// decisions.
+struct OrderWaits {
+  std::uint64_t order = 0;
+  std::string reason;  ///< empty: the obstacle is gone
+  /// Only with feature::kCauses. Encoded after the other fields, and only if present.
+  std::string cause = {};
+
+  static constexpr Feature kFeature = feature::kToolObstacles;
+  static void fields(auto& io, auto& x) { io.own(x.order), io.own_text(x.reason); }
+};
+/// Time passes: planned lots are released, paused stations get orders.
+struct Tick {
+  static void fields(auto&, auto&) {}
+};
+
+/// The plant is rebuilt: other stations, recipes, routes, products. Refused if a lot in the plant
+/// or an order would lose its place.
+struct ChangeModel {
+  stations::PlantModel model;
+  bool lifts_restrictions = false;  ///< See drop_later_options().
+
+  static constexpr const char* kCommand = "change-plant";
+  static void fields(auto& io, auto& x) {
+    io("model", x.model);
+    if constexpr (!requires { io.kIsBinary; })
+      io.unless_default("lift_restrictions", x.lifts_restrictions);
+  }
+};
+
+// ---- lots and their wafers
+
+/// A person has found out what became of the order that a lot is held for.
+struct ResolveLot {
+  std::string lot;
+  bool done = false;    ///< the station did it; otherwise the step is ordered again
+  std::string reason;   ///< the source of this knowledge
+  std::string at = {};  ///< of a move: the area in which the lot was found; empty: as `done` says
+  /// The wafers that the decision is for; empty for all of Lot::unresolved. See
+  /// drop_later_options().
+  std::vector<std::uint8_t> from_slots = {};
+
+  static constexpr const char* kCommand = "resolve";
+  static void fields(auto& io, auto& x) {
+    io("lot", x.lot), io("done", x.done), io("reason", x.reason), io("at", x.at);
+    if constexpr (!requires { io.kIsBinary; }) io("slots", x.from_slots);
+  }
+};
+/// Some wafers go on as a lot of their own, with the same past.
+struct SplitLot {
+  std::string lot;
+  std::uint32_t wafers = 0;
+  std::string child;  ///< its name; empty: chosen
+  std::string reason;
+  std::vector<std::uint8_t> from_slots = {};  ///< which; empty: the last ones
+
+  static constexpr const char* kCommand = "split";
+  static void fields(auto& io, auto& x) {
+    io("lot", x.lot), io("wafers", x.wafers), io("child", x.child), io("reason", x.reason);
+    io("slots", x.from_slots);
+  }
+};
+/// All wafers of a lot go into another one at the same place of the same route.
+struct MergeLot {
+  std::string lot;
+  std::string into;
+  std::string reason;
+
+  static constexpr const char* kCommand = "merge";
+  static void fields(auto& io, auto& x) {
+    io("lot", x.lot), io("into", x.into), io("reason", x.reason);
+  }
+};
+struct ScrapWafers {
+  std::string lot;
+  std::uint32_t wafers = 0;  ///< 0: all, or by slots
+  std::string reason;
+  std::vector<std::uint8_t> from_slots = {};  ///< which; empty: the last ones
+
+  static constexpr const char* kCommand = "scrap";
+  static void fields(auto& io, auto& x) {
+    io("lot", x.lot), io("wafers", x.wafers), io("reason", x.reason), io("slots", x.from_slots);
+  }
+};
+/// The lot does again what it has done from that step on.
+struct ReworkLot {
+  std::string lot;
+  std::uint16_t to_step = 0;
+  std::string reason;
+  bool bypasses_rework_route = false;  ///< See drop_later_options().
+
+  static constexpr const char* kCommand = "rework";
+  static void fields(auto& io, auto& x) {
+    io("lot", x.lot), io("step", x.to_step), io("reason", x.reason);
+    if constexpr (!requires { io.kIsBinary; })
+      io.unless_default("bypass_rework_route", x.bypasses_rework_route);
+  }
+};
+struct ExpediteLot {
+  std::string lot;
+  std::optional<Priority> priority;  ///< none: as it was
+  PlantTime due_in_ms = 0;           ///< from now; 0: as it was
+  /// Absolute due time, which overrides `due_in_ms` unless zero. See drop_later_options().
+  PlantTime due_ms = 0;
+
+  static constexpr const char* kCommand = "expedite";
+  static void fields(auto& io, auto& x) {
+    io("lot", x.lot), io("priority", x.priority), io("due_in_ms", x.due_in_ms);
+    if constexpr (!requires { io.kIsBinary; }) io.unless_default("due_ms", x.due_ms);
+  }
+};
+
+/// A lot that is on an earlier version of its product's route goes on with a step of the present
+/// one.
+struct ChangeRoute {
+  std::string lot;
+  std::uint16_t next_step = 0;
+  std::string reason;
+  bool lifts_restrictions = false;  ///< See drop_later_options().
+
+  static constexpr const char* kCommand = "change-route";
+  static void fields(auto& io, auto& x) {
+    io("lot", x.lot), io("step", x.next_step), io("reason", x.reason);
+    if constexpr (!requires { io.kIsBinary; })
+      io.unless_default("lift_restrictions", x.lifts_restrictions);
+  }
+};
+/// All hosts of the plant know this level (platform/base/levels.h): the book is kept by it from now
+/// on.
+struct UseLevel {
+  std::uint32_t level = kFirstLevel;
+
+  static void fields(auto& io, auto& x) { io.own(x.level); }
+};
+
+// ---- stations, materials, vehicles, recipes
+
+/// A station has reported its condition.
+struct StationCondition {
+  std::string station;
+  Condition condition = Condition::kUp;
+  PlantTime at_ms = 0;
+
+  static void fields(auto& io, auto& x) { io.own(x.station, x.condition, x.at_ms); }
+};
+/// A person sets a station's state; if it works, from the end of its job on. The state
+/// unscheduled-down takes the lots back at once (permits.h).
+struct SetStation {
+  std::string station;
+  EquipmentState state = EquipmentState::kStandby;
+  std::string reason;
+
+  static constexpr const char* kCommand = "set-station";
+  static void fields(auto& io, auto& x) {
+    io("station", x.station), io("state", x.state), io("reason", x.reason);
+  }
+};
+/// A person has inspected a reticle, or takes it out of use.
+struct DecideReticle {
+  std::string reticle;
+  bool is_fit = false;
+  std::string reason;
+
+  static constexpr const char* kCommand = "decide-reticle";
+  static void fields(auto& io, auto& x) {
+    io("reticle", x.reticle), io("fit", x.is_fit), io("reason", x.reason);
+  }
+};
+/// A bottle comes out of the cold, into the stock.
+struct AddBottle {
+  std::string bottle;
+  std::string resist;
+  std::int64_t microlitres = 0;
+  PlantTime expires_in_ms = 0;  ///< 0: never
+
+  static constexpr const char* kCommand = "add-bottle";
+  static void fields(auto& io, auto& x) {
+    io("bottle", x.bottle), io("resist", x.resist), io.thousandths("ml", x.microlitres);
+    io("expires_in_ms", x.expires_in_ms);
+  }
+};
+/// A bottle stands at a track from now on, or is thrown away.
+struct PlaceBottle {
+  std::string bottle;
+  std::string station;  ///< empty: thrown away
+
+  static constexpr const char* kCommand = "place-bottle";
+  static void fields(auto& io, auto& x) { io("bottle", x.bottle), io("station", x.station); }
+};
+/// Regular: the move ends as soon as its carriers are safe; if no carrier was fetched yet, its lots
+/// wait again. By force: its lots are held at once, until a person reports their place.
+struct WithdrawMove {
+  std::uint64_t order = 0;
+  bool by_force = false;
+  std::string reason;
+
+  static constexpr const char* kCommand = "withdraw-move";
+  static void fields(auto& io, auto& x) {
+    io("order", x.order), io("by_force", x.by_force), io("reason", x.reason);
+  }
+};
+struct SetVehicleLevel {
+  std::string vehicle;
+  std::string level;  ///< a word of VehicleLevel
+
+  static constexpr const char* kCommand = "vehicle-level";
+  static void fields(auto& io, auto& x) { io("vehicle", x.vehicle), io("level", x.level); }
+};
+/// What runs by the recipe is finished.
+struct SetRecipe {
+  std::string recipe;
+  RecipeState state = RecipeState::kReleased;
+  std::string reason;
+
+  static constexpr const char* kCommand = "set-recipe";
+  static void fields(auto& io, auto& x) {
+    io("recipe", x.recipe), io("state", x.state), io("reason", x.reason);
+  }
+};
+
+/// A recipe's body, as one kind of tool has it, is the approved one from now on.
+struct ApproveBody {
+  std::string recipe;
+  std::string tool;  ///< the kind
+  stations::BodyFormat format = stations::BodyFormat::kText;
+  std::uint64_t size = 0;
+  std::string sha256;  ///< empty: none is approved any more
+  std::string reason;
+  std::string who;  ///< set by the service operators
+
+  static constexpr const char* kCommand = "approve-recipe";
+  static void fields(auto& io, auto& x) {
+    io("recipe", x.recipe), io("tool", x.tool), io("format", x.format), io("size", x.size);
+    io("sha256", x.sha256), io("reason", x.reason), io("who", x.who);
+  }
+};
+
+/// From now on the members keep archives.
+struct KeepArchive {
+  ArchiveRules rules;
+
+  static void fields(auto& io, auto& x) { io.own(x.rules.lots, x.rules.steps, x.rules.kept_ms); }
+};
+
+/// What the plant knows of a tool's load ports has changed.
+struct SetLoadPorts {
+  std::string station;
+  std::uint8_t ports = 0;  ///< 0: carriers are brought to its area
+
+  static constexpr Feature kFeature = feature::kLoadPorts;
+  static void fields(auto& io, auto& x) { io.own(x.station, x.ports); }
+};
+
+/// A tool does not take carriers that are on their way to its load ports. For people, without
+/// effect on decisions.
+struct CarriersRefused {
+  std::uint64_t move = 0;  ///< the order that brings them
+  std::string station;
+  std::string reason;  ///< empty: it takes them
+
+  static constexpr Feature kFeature = feature::kLoadPorts;
+  static void fields(auto& io, auto& x) { io.own(x.move, x.station), io.own_text(x.reason); }
+};
+
+// ---- start permits and recovery (permits.h, recovery.h)
+
+/// A request to start a job that its station does not know. The book permits or ends the order.
+struct PermitStart {
+  std::uint64_t order = 0;
+  std::int64_t memory_since_ns = 0;  ///< identity of the station's memory; zero if unknown
+  PlantTime valid_ms = 0;            ///< maximum delay until the start reaches the station
+
+  static constexpr Feature kFeature = feature::kPermits;
+  static void fields(auto& io, auto& x) { io.own(x.order, x.memory_since_ns, x.valid_ms); }
+};
+/// A report that the permitted start definitely did not happen.
+struct ReturnPermit {
+  std::uint64_t order = 0;
+
+  static constexpr Feature kFeature = feature::kPermits;
+  static void fields(auto& io, auto& x) { io.own(x.order); }
+};
+/// A refusal that needs a person's attention: the order fails unstarted, and its lots are held.
+struct OrderRejected {
+  std::uint64_t order = 0;
+  std::string reason;
+
+  static constexpr Feature kFeature = feature::kPermits;
+  static void fields(auto& io, auto& x) { io.own(x.order), io.own_text(x.reason); }
+};
+/// A report of a total restart, after which every tool's records must be read.
+struct BeginRecovery {
+  std::uint64_t life = 0;
+
+  static constexpr Feature kFeature = feature::kPermits;
+  static void fields(auto& io, auto& x) { io.own(x.life); }
+};
+/// A report that the plant has restarted from a backup, or without some hosts' logs.
+struct NoteDataLoss {
+  std::int64_t restore_id = 0;  ///< Identifies the restore. Zero if the data was not restored.
+  bool pauses = false;          ///< True to start no jobs until ResumePlant.
+
+  static constexpr Feature kFeature = feature::kChangeControl;
+  static void fields(auto& io, auto& x) { io.own(x.restore_id, x.pauses); }
+};
+/// An engineer's confirmation that the plant model is current again after a data loss.
+struct ResumePlant {
+  /// Tools that were connected or made manual after the restored state.
+  catalog::TextList switched_tools = {};
+  std::string reason;
+
+  static constexpr const char* kCommand = "resume-plant";
+  static void fields(auto& io, auto& x) {
+    io("switched_tools", x.switched_tools), io("reason", x.reason);
+  }
+};
+/// The result of comparing one tool's records with the book.
+struct ReconcileTool {
+  std::string station;
+  bool is_complete = true;           ///< false if records that the tool should have are missing
+  std::int64_t memory_since_ns = 0;  ///< zero if no records were read
+  std::uint64_t jobs_started = 0;
+  std::vector<LostStep> lost_steps = {};
+
+  static constexpr Feature kFeature = feature::kPermits;
+  static void fields(auto& io, auto& x) {
+    auto steps = wire::at_most(kMaxLostSteps, x.lost_steps);
+    io.own(x.station, x.is_complete, x.memory_since_ns, x.jobs_started, steps);
+  }
+};
+
+// ---- process rules (docs/protocol/process-rules.md)
+
+/// A decision that an idle lot does not run its next step.
+struct SkipStep {
+  std::string lot;
+  std::uint16_t step = 0;  ///< Must be the lot's next step, so that a retry cannot skip two.
+  std::string reason;
+
+  static constexpr const char* kCommand = "skip-step";
+  static void fields(auto& io, auto& x) {
+    io("lot", x.lot), io("step", x.step), io("reason", x.reason);
+  }
+};
+/// A decision that a lot must run a step on a particular tool.
+struct DedicateLot {
+  std::string lot;
+  std::uint16_t step = 0;
+  std::string station;  ///< Empty to remove the dedication.
+  std::string reason;
+
+  static constexpr const char* kCommand = "dedicate";
+  static void fields(auto& io, auto& x) {
+    io("lot", x.lot), io("step", x.step), io("station", x.station), io("reason", x.reason);
+  }
+};
+/// A decision that a tool may, or may not, run a recipe. A running job is completed.
+struct QualifyTool {
+  std::string station;
+  std::string recipe;
+  bool is_qualified = true;
+  std::string reason;
+
+  static constexpr const char* kCommand = "qualify";
+  static void fields(auto& io, auto& x) {
+    io("station", x.station), io("recipe", x.recipe), io("qualified", x.is_qualified);
+    io("reason", x.reason);
+  }
+};
+/// The sign-off of a PM, which may be early. The next one is due a full period later.
+struct CompletePm {
+  std::string station;
+  std::string plan;
+  std::string reason;
+
+  static constexpr const char* kCommand = "complete-pm";
+  static void fields(auto& io, auto& x) {
+    io("station", x.station), io("plan", x.plan), io("reason", x.reason);
+  }
+};
+
+/// The place of an alternative is its number in the bytes.
+using Command =
+    std::variant<ReleaseLots, ReleasePlan, HoldLot, ReleaseHold, CancelLot, SetPolicy, OrderStarted,
+                 OrderDone, OrderFailed, Tick, ChangeModel, ResolveLot, SplitLot, MergeLot,
+                 ScrapWafers, ReworkLot, ExpediteLot, StationCondition, SetStation, DecideReticle,
+                 AddBottle, PlaceBottle, WithdrawMove, SetVehicleLevel, SetRecipe, UseLevel,
+                 ChangeRoute, KeepArchive, OrderWaits, ApproveBody, SetLoadPorts, CarriersRefused,
+                 PermitStart, ReturnPermit, OrderRejected, BeginRecovery, ReconcileTool,
+                 SetConnections, RecordRequest, SkipStep, DedicateLot, QualifyTool, CompletePm,
+                 CommentLot, SetCharts, ReportChartResults, HoldForChart, WaiveChartCheck, TrackIn,
+                 TrackOut, AbortStep, UndoTrackOut, ConfirmRun, LabelLot, ImportLots, EditRoute,
+                 NoteDataLoss, ResumePlant>;
+
+/// Returns the level that a plant needs for the command, from its type and its fields.
+std::uint32_t level_of(const Command& command);
+
+/// Clears the options that level 5 adds to released commands, if `level` is lower. Older members
+/// ignore these message fields, and their rules need no such options.
+void drop_later_options(Command& command, std::uint32_t level);
+
+Bytes encode_command(const Command& command);
+/// Errors: kMalformed.
+Result<Command> decode_command(ByteView bytes);
+
+}  // namespace cohort::services::dispatch

@@ -1,0 +1,36 @@
+/// The complete set of `cohort` commands.
+#include "services/programs/cli/commands.h"
+#include "services/programs/cli/simulate/remote_runner.h"
+#include "services/programs/cli/simulate/simulate_command.h"
+#include "services/programs/cli/simulate/what_if.h"
+
+namespace cohort::cli {
+
+void add_all_commands(CLI::App& app, Invocation& invocation) {
+  add_site_commands(app, invocation);
+  add_plant_commands(app, invocation);
+  add_plant_file_commands(app, invocation);
+  add_tool_commands(app, invocation);
+  add_tool_integration(app, invocation);
+  add_transaction_commands(app, invocation);
+  add_news_command(app, invocation);
+  add_record_commands(app, invocation);
+  add_shift_commands(app, invocation);
+  add_alarm_commands(app, invocation);
+  add_chart_commands(app, invocation);
+  add_lot_commands(app, invocation);
+  add_material_commands(app, invocation);
+  add_people_commands(app, invocation);
+  add_audit_commands(app, invocation);
+  add_service_commands(app, invocation);
+  add_station_commands(app, invocation);
+  add_recipe_commands(app, invocation);
+  add_transport_commands(app, invocation);
+  add_history_commands(app, invocation);
+  add_clock_command(app, invocation);
+  add_simulate_command(app, invocation, {set_up_live_simulation, start_remote_runs});
+  add_traveler_commands(app, invocation);
+  add_derived_commands(app, invocation);
+}
+
+}  // namespace cohort::cli

@@ -1,0 +1,50 @@
+#include "services/programs/cli/local_plant.h"
+
+#include <fmt/ranges.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <set>
+
+#include "services/programs/cli/printer.h"
+#include "services/programs/cli/words.h"
+
+namespace cohort::cli {
+namespace {
+
+bool is_own_regular_file(const std::filesystem::path& path) {
+  struct stat status = {};
+  return stat(path.c_str(), &status) == 0 && S_ISREG(status.st_mode) &&
+         (status.st_uid == geteuid() || status.st_uid == 0);
+}
+
+}  // namespace
+
+bool is_one_machine_plant(const config::PlantFile& plant) {
+  return plant.sites.size() == 1 && plant.plant.clock_factor == 1;
+}
+
+Result<std::filesystem::path> find_local_plant(const std::filesystem::path& folder) {
+  std::set<std::string> names;
+  std::error_code error;  // A folder that cannot be read has no plant.
+  for (std::filesystem::directory_iterator entry(folder, error), end; !error && entry != end;
+       entry.increment(error)) {
+    const std::filesystem::path& path = entry->path();
+    if (path.extension() != ".toml" || !is_own_regular_file(path)) continue;
+    const auto plant = config::read_plant_file(path);
+    if (!plant || !is_one_machine_plant(*plant)) continue;
+    std::error_code ignored;
+    if (std::filesystem::exists(config::site_directory(*plant, plant->sites.front().number),
+                                ignored)) {
+      names.insert(path.filename().string());
+    }
+  }
+  if (names.size() == 1) return (folder / *names.begin()).lexically_normal();
+  std::string text = "no plant file specified; use --config FILE or set COHORT_CONFIG";
+  if (!names.empty()) {
+    text += harmless(fmt::format(". This folder has several: {}", fmt::join(names, ", ")));
+  }
+  return make_error(Errc::kInvalidArgument, text);
+}
+
+}  // namespace cohort::cli

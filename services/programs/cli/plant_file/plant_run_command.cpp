@@ -1,0 +1,163 @@
+#include "services/programs/cli/plant_file/plant_run_command.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <cstdio>
+#include <cstdlib>
+#include <string>
+#include <system_error>
+#include <vector>
+
+#include "platform/client/adapters/host.h"
+#include "platform/config/version.h"
+#include "services/clients/remote_execution/api.h"
+#include "services/clients/scheduling/api.h"
+#include "services/programs/cli/invocation.h"
+#include "services/programs/cli/plant_file/first_commands.h"
+#include "services/programs/cli/plant_file/site_supervisor.h"
+#include "services/programs/cli/shell_quote.h"
+#include "stations/config/fab_file.h"
+
+namespace cohort::cli {
+
+namespace {
+
+constexpr Duration kReadinessPollInterval = millis(50);
+constexpr Duration kSlowStartupNoticeDelay = seconds(15);
+
+/// Returns the reason why this command cannot run the plant, or an empty string.
+std::string find_run_obstacle(const config::PlantFile& plant) {
+  if (plant.sites.size() > 1) {
+    return fmt::format(
+        "the plant has {} sites, but this command runs only one; deploy it with cohort-hosts "
+        "(deploy/hosts in a source checkout)",
+        plant.sites.size());
+  }
+  if (plant.plant.clock_factor != 1) {
+    return fmt::format(
+        "plant.clock_factor is {}, but this command runs a real plant in real time; set it to 1, "
+        "or simulate the tools with cohort-demo --plant (deploy/demo in a source checkout)",
+        plant.plant.clock_factor);
+  }
+  for (const char* const name :
+       {services::remote_execution::kGroup, services::scheduling::kGroup}) {
+    if (plant.service(name) != nullptr) continue;
+    return fmt::format(
+        "service '{0}' is missing; add a service with name = \"{0}\" and sites = [{1}]", name,
+        plant.sites.front().number.value);
+  }
+  return {};
+}
+
+task::Task<std::vector<std::string>> list_starting_services(Context context) {
+  std::vector<std::string> names;
+  for (const config::Service& service : context.plant().services) {
+    const Result<client::GroupView> view = co_await context.process().look_up(service.name);
+    bool is_ready = view.has_value();
+    if (is_ready && service.name == services::scheduling::kGroup) {
+      const auto state =
+          co_await services::scheduling::ask<services::scheduling::State>(context.process());
+      is_ready = state && state->open;
+    }
+    if (!is_ready) names.push_back(service.name);
+  }
+  co_return names;
+}
+
+task::Task<Exit> await_all_services(Context context, Printer* printer) {
+  task::Scheduler& scheduler = context.host().scheduler();
+  const MonotonicTime notice_at = scheduler.now() + kSlowStartupNoticeDelay;
+  bool has_reported = false;
+  while (!context.host().stopping()) {
+    const std::vector<std::string> names = co_await list_starting_services(context);
+    if (names.empty()) co_return Exit::kOk;
+    if (!has_reported && scheduler.now() >= notice_at) {
+      has_reported = true;
+      const auto logs = config::log_directory(context.plant(), context.host().site().number);
+      printer->problem(fmt::format("still waiting for {}; see the logs in {}",
+                                   fmt::join(names, ", "), logs.string()));
+    }
+    co_await scheduler.sleep_for(kReadinessPollInterval);
+  }
+  co_return Exit::kUnreachable;
+}
+
+/// Connects to the site and waits. Connection errors are not shown, because the caller retries.
+bool probe_readiness(const config::PlantFile& plant, Printer& printer) {
+  std::FILE* const discarded = std::fopen("/dev/null", "w");
+  if (discarded == nullptr) return false;
+  Printer quiet(discarded, discarded);
+  Invocation probe;
+  probe.config = plant.path;
+  probe.follows = true;
+  probe.run = [&printer](Context context) {
+    return await_all_services(std::move(context), &printer);
+  };
+  const Exit exit = run(std::move(probe), quiet);
+  std::fclose(discarded);
+  return exit == Exit::kOk;
+}
+
+bool is_in_search_path(const std::filesystem::path& folder) {
+  const char* const search_path = std::getenv("PATH");
+  return search_path != nullptr &&
+         fmt::format(":{}:", search_path).contains(fmt::format(":{}:", folder.string()));
+}
+
+void announce_ready(const config::PlantFile& plant, const std::filesystem::path& programs,
+                    bool is_new, bool json, Printer& printer) {
+  const std::string data = plant.plant.data_directory.string();
+  if (json) {
+    wire::Message ready;
+    ready.set("ready", true).set("plant", plant.plant.name).set("config", plant.path.string());
+    return printer.line(ready.set("data_directory", data).to_json());
+  }
+  printer.line(fmt::format("Plant {} is ready. Its data is in {}. Stop it with Ctrl-C.",
+                           plant.plant.name, harmless(data)));
+  printer.line(fmt::format("To use it, run in another terminal in {}:",
+                           harmless(plant.path.parent_path().string())));
+  if (!is_in_search_path(programs)) {
+    printer.line(fmt::format("  export PATH={}:$PATH", shell_quote(harmless(programs.string()))));
+  }
+  const auto model = stations::read_plant_model(plant.path);
+  std::vector<std::string> commands;
+  if (is_new && model) commands = list_first_commands(*model);
+  if (commands.empty()) commands = {"cohort lots start PRODUCT", "cohort lots"};
+  for (const std::string& command : commands) printer.line("  " + command);
+  const std::string file = shell_quote(harmless(plant.path.string()));
+  printer.line("To open the console: cohort-console --config " + file);
+  printer.line("To work in any other folder: export COHORT_CONFIG=" + file);
+}
+
+}  // namespace
+
+Exit run_plant_on_this_host(const std::filesystem::path& path, bool json, Printer& printer) {
+  const Result<config::PlantFile> plant = config::read_plant_file(path);
+  if (!plant) {
+    printer.problem(plant.error().text);
+    return Exit::kUsage;
+  }
+  if (const std::string obstacle = find_run_obstacle(*plant); !obstacle.empty()) {
+    printer.problem(fmt::format("cannot run {}: {}", path.string(), obstacle));
+    return Exit::kUsage;
+  }
+  if (const auto warning = config::quick_build_warning(plant->stations.size()))
+    printer.problem(*warning);
+  std::error_code ignored;  // Without the folder, starting the daemon fails with a message.
+  const auto programs = std::filesystem::read_symlink("/proc/self/exe", ignored).parent_path();
+  const bool is_new = !std::filesystem::exists(plant->plant.data_directory, ignored);
+  const SupervisorHandlers handlers{
+      .wait_until_ready = [&] { return probe_readiness(*plant, printer); },
+      .on_ready = [&] { announce_ready(*plant, programs, is_new, json, printer); },
+      .on_notice = [&](const std::string& text) { printer.problem(text); }};
+  if (const Result<void> stopped = supervise_site(*plant, programs, handlers); !stopped) {
+    printer.problem(stopped.error().text);
+    return Exit::kRefused;
+  }
+  if (!json)
+    printer.line(fmt::format("Plant {} has stopped. Its data is kept.", plant->plant.name));
+  return Exit::kOk;
+}
+
+}  // namespace cohort::cli

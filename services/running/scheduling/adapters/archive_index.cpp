@@ -1,0 +1,267 @@
+#include "services/running/scheduling/adapters/archive_index.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+#include <variant>
+
+namespace cohort::services::scheduling {
+namespace {
+
+/// Limits of one update, during which scheduling does nothing else.
+constexpr int kMaxBatchEntries = 500;
+constexpr std::size_t kMaxBatchBytes = 512 * 1024;
+/// Maximum number of closed lots that a wafer lookup reads because they are not indexed yet.
+constexpr int kMaxUnindexedHolders = 1'000;
+
+constexpr const char* kCreateIndexTables =
+    "DROP TABLE IF EXISTS index_position; DROP TABLE IF EXISTS job_summaries;"
+    "DROP TABLE IF EXISTS wafer_holders; DROP TABLE IF EXISTS wafer_ids;"
+    "CREATE TABLE index_position (number INTEGER, digest INTEGER, first_gap INTEGER) STRICT;"
+    "INSERT INTO index_position VALUES (0, 0, 0);"
+    "CREATE TABLE job_summaries (lot INTEGER PRIMARY KEY, bits BLOB,"
+    " dated_from INTEGER, dated_to INTEGER, undated_from INTEGER, undated_to INTEGER,"
+    " undetailed_from INTEGER, undetailed_to INTEGER) STRICT;"
+    "CREATE TABLE wafer_ids (id TEXT, lot INTEGER, PRIMARY KEY (id, lot)) STRICT, WITHOUT ROWID;"
+    "CREATE TABLE wafer_holders (origin INTEGER, lot INTEGER, PRIMARY KEY (origin, lot))"
+    " STRICT, WITHOUT ROWID";
+constexpr const char* kDeletePurgedRows =
+    "DELETE FROM job_summaries"
+    " WHERE NOT EXISTS (SELECT 1 FROM entries WHERE entries.lot = job_summaries.lot);"
+    "DELETE FROM wafer_ids"
+    " WHERE NOT EXISTS (SELECT 1 FROM entries WHERE entries.lot = wafer_ids.lot);"
+    "DELETE FROM wafer_holders"
+    " WHERE NOT EXISTS (SELECT 1 FROM entries WHERE entries.lot = wafer_holders.lot)";
+
+std::int64_t to_column(std::uint64_t value) {
+  return static_cast<std::int64_t>(value);
+}
+
+std::uint64_t unsigned_at(const sqlite::Statement& row, int column) {
+  return static_cast<std::uint64_t>(row.integer(column));
+}
+
+/// Returns a query for the newest closed lots whose entries follow the last indexed one.
+std::string select_unindexed_lots(std::uint64_t last_indexed) {
+  return fmt::format(
+      "SELECT lot FROM entries INDEXED BY lots WHERE state IS NOT NULL AND number > {}"
+      " ORDER BY lot DESC LIMIT {}",
+      last_indexed, kMaxUnindexedHolders);
+}
+
+Result<std::vector<std::uint64_t>> read_serials(sqlite::Statement& rows) {
+  std::vector<std::uint64_t> lots;
+  while (rows.step()) lots.push_back(unsigned_at(rows, 0));
+  if (auto done = rows.finish(); !done) return std::unexpected(done.error());
+  return lots;
+}
+
+/// Decodes a row of job_summaries.
+JobSummary summary_at(const sqlite::Statement& row) {
+  JobSummary summary;
+  summary.dated = {row.integer(2), row.integer(3)};
+  summary.undated = {row.integer(4), row.integer(5)};
+  summary.undetailed = {row.integer(6), row.integer(7)};
+  const ByteView bits = row.view(1);
+  if (bits.size() == summary.bits.size()) {
+    std::ranges::copy(bits, summary.bits.begin());
+  } else {
+    summary.match_everything();
+  }
+  return summary;
+}
+
+void summarize(const auto& records, JobSummary& summary) {
+  for (const auto& record : records) {
+    if (const auto job = job_of(record)) summary.add(*job);
+  }
+}
+
+}  // namespace
+
+/// The changes of one update. Errors are reported by write().
+class ArchiveIndex::Batch {
+ public:
+  explicit Batch(const sqlite::Connection& database)
+      : database_(database),
+        select_(database.prepare("SELECT * FROM job_summaries WHERE lot = ?")),
+        is_closed_(database.prepare(
+            "SELECT 1 FROM entries INDEXED BY lots WHERE state IS NOT NULL AND lot = ?"
+            " AND number < ?")),
+        add_holder_(database.prepare("INSERT OR IGNORE INTO wafer_holders VALUES (?, ?)")),
+        add_id_(database.prepare("INSERT OR IGNORE INTO wafer_ids VALUES (?, ?)")) {}
+
+  void add(std::uint64_t number, const dispatch::ArchiveContent& content) {
+    if (const auto* const part = std::get_if<dispatch::ArchivedSteps>(&content)) {
+      JobSummary& summary = summary_of(part->lot);
+      summarize(part->steps, summary);
+      summarize(part->notes, summary);
+    } else if (const auto* const split = std::get_if<dispatch::InheritedSteps>(&content)) {
+      summary_of(split->lot).add(summary_of(split->parent));
+    } else if (const auto* const closed = std::get_if<dispatch::ArchivedLot>(&content)) {
+      add_closed_lot(number, closed->lot);
+    } else {
+      has_purge_ = true;
+    }
+  }
+
+  Result<void> write() {
+    sqlite::Statement insert =
+        database_.prepare("INSERT OR REPLACE INTO job_summaries VALUES (?, ?, ?, ?, ?, ?, ?, ?)");
+    for (const auto& [lot, summary] : summaries_) {
+      insert.bind(to_column(lot)).bind_borrowed(summary.bits);
+      for (const TimeSpan& span : {summary.dated, summary.undated, summary.undetailed}) {
+        insert.bind(span.first_ms).bind(span.last_ms);
+      }
+      insert.step();
+      insert.reset();
+    }
+    for (const sqlite::Statement* statement :
+         {&select_, &is_closed_, &add_holder_, &add_id_, &insert}) {
+      if (auto done = statement->finish(); !done) return done;
+    }
+    return has_purge_ ? database_.run(kDeletePurgedRows) : Result<void>();
+  }
+
+ private:
+  JobSummary& summary_of(std::uint64_t lot) {
+    const auto [cached, is_new] = summaries_.try_emplace(lot);
+    if (!is_new) return cached->second;
+    if (select_.bind(to_column(lot)).step()) cached->second = summary_at(select_);
+    select_.reset();
+    return cached->second;
+  }
+
+  void add_closed_lot(std::uint64_t number, const dispatch::Lot& lot) {
+    JobSummary& summary = summary_of(lot.serial);
+    summarize(lot.history, summary);
+    summarize(lot.notes, summary);
+    std::set<std::uint64_t> sources;
+    for (const auto& merge : lot.genealogy.merges) sources.insert(merge.source_serial);
+    for (const std::uint64_t source : sources) {
+      // A source that was purged, or closed in the same millisecond, has no complete summary.
+      if (is_closed_.bind(to_column(source)).bind(to_column(number)).step()) {
+        summary.add(summary_of(source));
+      } else {
+        summary.match_everything();
+      }
+      is_closed_.reset();
+    }
+    std::set<std::uint64_t> origins;
+    for (const dispatch::Wafer& wafer : lot.wafers) origins.insert(wafer.lot);
+    for (const auto& scrap : lot.genealogy.scraps) origins.insert(scrap.wafer.lot);
+    origins.erase(lot.serial);
+    for (const std::uint64_t origin : origins) {
+      add_holder_.bind(to_column(origin)).bind(to_column(lot.serial)).step();
+      add_holder_.reset();
+    }
+    for (const dispatch::WaferId& wafer : lot.ids.wafers) {
+      add_id_.bind(std::string_view(wafer.id)).bind(to_column(lot.serial)).step();
+      add_id_.reset();
+    }
+  }
+
+  const sqlite::Connection& database_;
+  sqlite::Statement select_;
+  sqlite::Statement is_closed_;
+  sqlite::Statement add_holder_;
+  sqlite::Statement add_id_;
+  std::map<std::uint64_t, JobSummary> summaries_;
+  bool has_purge_ = false;
+};
+
+Result<void> ArchiveIndex::load() {
+  forget();
+  const auto tables =
+      database_.integer("SELECT count(*) FROM sqlite_schema WHERE name = 'wafer_ids'");
+  if (!tables) return std::unexpected(tables.error());
+  if (*tables == 0) return {};
+  // The join fails if a release without this index has replaced entries.
+  sqlite::Statement row = database_.prepare(
+      "SELECT number, digest, first_gap FROM index_position JOIN entries USING (number, digest)");
+  if (row.step()) {
+    position_ = {unsigned_at(row, 0), unsigned_at(row, 1)};
+    first_gap_ = unsigned_at(row, 2);
+  }
+  return row.finish();
+}
+
+Result<void> ArchiveIndex::update(const Decode& decode) {
+  if (position_.number == 0) {
+    if (auto created = database_.run(kCreateIndexTables); !created) return created;
+  }
+  const auto last_purge = database_.integer("SELECT max(number) FROM entries WHERE lot IS NULL");
+  if (!last_purge) return std::unexpected(last_purge.error());
+  Batch batch(database_);
+  sqlite::Statement rows = database_.prepare(
+      "SELECT number, digest, content FROM entries WHERE number > ? ORDER BY number");
+  rows.bind(to_column(position_.number));
+  std::size_t bytes = 0;
+  for (int count = 0; count < kMaxBatchEntries && bytes < kMaxBatchBytes && rows.step(); ++count) {
+    const std::uint64_t number = unsigned_at(rows, 0);
+    // A purge also leaves gaps in the numbers, but only before its own entry.
+    const bool follows_gap = number != position_.number + 1 && rows.integer(0) > *last_purge;
+    if (follows_gap && first_gap_ == 0) first_gap_ = number;
+    const Result<dispatch::ArchiveContent> content = decode(rows.view(2));
+    if (!content) return std::unexpected(content.error());
+    batch.add(number, *content);
+    bytes += rows.view(2).size();
+    position_ = {number, unsigned_at(rows, 1)};
+  }
+  rows.reset();
+  if (auto done = rows.finish(); !done) return done;
+  if (auto done = batch.write(); !done) return done;
+  return save_position();
+}
+
+Result<void> ArchiveIndex::rewind(ArchivePosition position) {
+  if (position.number >= position_.number) return {};
+  position_ = position;
+  if (first_gap_ > position.number) first_gap_ = 0;
+  return save_position();
+}
+
+Result<void> ArchiveIndex::save_position() const {
+  return database_.run(
+      fmt::format("UPDATE index_position SET number = {}, digest = {}, first_gap = {}",
+                  position_.number, to_column(position_.digest), first_gap_));
+}
+
+Result<std::map<std::uint64_t, JobSummary>> ArchiveIndex::summaries(std::uint64_t first,
+                                                                    std::uint64_t last) const {
+  std::map<std::uint64_t, JobSummary> found;
+  if (position_.number == 0) return found;
+  sqlite::Statement rows = database_.prepare(
+      "SELECT * FROM job_summaries WHERE lot BETWEEN ? AND ? AND NOT EXISTS (SELECT 1 FROM entries"
+      " INDEXED BY entries_of_lots WHERE entries.lot = job_summaries.lot AND number > ?)");
+  rows.bind(to_column(first)).bind(to_column(last)).bind(to_column(position_.number));
+  while (rows.step()) found.emplace_hint(found.end(), unsigned_at(rows, 0), summary_at(rows));
+  if (auto done = rows.finish(); !done) return std::unexpected(done.error());
+  return found;
+}
+
+Result<std::vector<std::uint64_t>> ArchiveIndex::possible_holders(std::uint64_t origin) const {
+  std::string query = select_unindexed_lots(position_.number);
+  if (position_.number > 0) {
+    query =
+        fmt::format("SELECT lot FROM wafer_holders WHERE origin = {} UNION ALL SELECT * FROM ({})",
+                    to_column(origin), query);
+  }
+  sqlite::Statement rows = database_.prepare(query);
+  return read_serials(rows);
+}
+
+Result<std::vector<std::uint64_t>> ArchiveIndex::possible_holders_of_id(std::string_view id) const {
+  std::string query = select_unindexed_lots(position_.number);
+  if (position_.number > 0) {
+    query = fmt::format(
+        "SELECT lot FROM wafer_ids WHERE id = ? UNION ALL SELECT * FROM ({}) ORDER BY lot DESC",
+        query);
+  }
+  sqlite::Statement rows = database_.prepare(query);
+  if (position_.number > 0) rows.bind(id);
+  return read_serials(rows);
+}
+
+}  // namespace cohort::services::scheduling

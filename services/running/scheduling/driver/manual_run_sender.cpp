@@ -1,0 +1,58 @@
+#include "services/running/scheduling/driver/manual_run_sender.h"
+
+#include <fmt/format.h>
+
+#include <string>
+#include <utility>
+
+namespace cohort::services::scheduling {
+
+void ManualRunSender::update() {
+  if (is_running_ || !context_->is_active() || context_->book().manual.unsent_runs.empty()) return;
+  is_running_ = true;
+  context_->process.scheduler().spawn(send_all(shared_from_this()));
+}
+
+task::Task<void> ManualRunSender::send_all(std::shared_ptr<ManualRunSender> self) {
+  constexpr Duration kRetryDelay = millis(200);
+  const DriverContext& context = *self->context_;
+  while (context.is_active() && !context.book().manual.unsent_runs.empty()) {
+    const bool is_sent = co_await self->send_next();
+    if (!is_sent) co_await context.process.scheduler().sleep_for(kRetryDelay);
+  }
+  self->is_running_ = false;
+}
+
+task::Task<bool> ManualRunSender::send_next() {
+  const dispatch::ManualRun run = context_->book().manual.unsent_runs.front();
+  // The history must never have a run that a power failure could remove from the book.
+  const bool is_durable = co_await context_->make_durable();
+  if (!is_durable || !context_->is_active()) co_return false;
+  const std::string key = context_->state.key_of(run.id);
+  auto messages = history_messages_of(context_->book(), run, key);
+  Result<void> sent;
+  for (std::size_t index = 0; sent && index < messages.size(); ++index) {
+    sent =
+        co_await send_to_history(context_->process, messages[index].first, messages[index].second);
+  }
+  if (!context_->is_active()) co_return false;
+  if (sent) {
+    failing_since_.reset();
+  } else {
+    const MonotonicTime since = failing_since_.value_or(context_->now());
+    failing_since_ = since;
+    if (context_->now() - since < kMaxWait) co_return false;
+    bool is_kept = true;
+    for (auto& [entry, message] : messages)
+      is_kept = is_kept && backlog_->add(entry, std::move(message));
+    if (!is_kept) {
+      log_(fmt::format(
+          "cannot record run {} in the sensor history: {}; it remains in the lot history", key,
+          sent.error().text));
+    }
+  }
+  dispatch::Command confirm = dispatch::ConfirmRun{run.id, run.is_void};
+  co_return co_await context_->submit(std::move(confirm));
+}
+
+}  // namespace cohort::services::scheduling

@@ -1,0 +1,103 @@
+#include "services/running/scheduling/queries/job_matcher.h"
+
+#include <algorithm>
+#include <limits>
+
+namespace cohort::services::scheduling {
+namespace {
+
+constexpr std::int64_t kNsPerMs = 1'000'000;
+constexpr std::int64_t kMaxUnixMs = std::numeric_limits<std::int64_t>::max() / kNsPerMs;
+
+WallTime from_unix_ms(std::int64_t ms) {
+  return {std::clamp(ms, -kMaxUnixMs, kMaxUnixMs) * kNsPerMs};
+}
+
+}  // namespace
+
+JobMatcher::JobMatcher(const TraceFilter& filter, const stations::PlantClock& clock)
+    : filter_(filter), clock_(clock), period_{-kMaxUnixMs, kMaxUnixMs} {
+  if (filter.from) period_.first_ms = filter.from->ns / kNsPerMs;
+  if (filter.to) period_.last_ms = (filter.to->ns / kNsPerMs) - (filter.to->ns % kNsPerMs == 0);
+}
+
+std::int64_t JobMatcher::estimate_utc_ms(stations::PlantTime at_ms) const {
+  const double elapsed_ms =
+      (static_cast<double>(at_ms) - static_cast<double>(clock_.plant_start())) / clock_.factor();
+  const std::int64_t start_ms = clock_.wall_start().ns / kNsPerMs;
+  const auto limit = static_cast<double>(kMaxUnixMs);
+  return start_ms + static_cast<std::int64_t>(std::clamp(elapsed_ms, -limit, limit));
+}
+
+TimeSpan JobMatcher::estimate_utc(const TimeSpan& plant_times) const {
+  if (plant_times.empty()) return {};
+  return {estimate_utc_ms(plant_times.first_ms), estimate_utc_ms(plant_times.last_ms)};
+}
+
+void JobMatcher::note_undetailed(const TimeSpan& plant_times) {
+  if (filter_.material.empty() && filter_.recipe.empty()) return;
+  const TimeSpan times = estimate_utc(plant_times);
+  if (times.overlaps(period_)) unchecked_.extend(times);
+}
+
+bool JobMatcher::matches(const JobView& job) {
+  if (!filter_.station.empty() && job.station != filter_.station) return false;
+  const auto& materials = job.details.materials;
+  const bool has_material =
+      filter_.material.empty() ||
+      std::ranges::find(materials, filter_.material, &dispatch::Material::name) != materials.end();
+  if (!has_material || (!filter_.recipe.empty() && job.details.recipe != filter_.recipe)) {
+    if (job.lacks_details()) note_undetailed(job.plant_times);
+    return false;
+  }
+  if (const TimeSpan utc = job.utc_times(); !utc.empty()) return utc.overlaps(period_);
+  const TimeSpan times = estimate_utc(job.plant_times);
+  if (!times.overlaps(period_)) return false;
+  estimated_.extend(times);
+  return true;
+}
+
+bool JobMatcher::may_match(const JobSummary& summary) {
+  using Key = JobSummary::Key;
+  const auto allows = [&summary](Key key, const std::string& name) {
+    return name.empty() || summary.may_contain(key, name);
+  };
+  if (!allows(Key::kStation, filter_.station)) return false;
+  if (allows(Key::kMaterial, filter_.material) && allows(Key::kRecipe, filter_.recipe) &&
+      (summary.dated.overlaps(period_) || estimate_utc(summary.undated).overlaps(period_))) {
+    return true;
+  }
+  note_undetailed(summary.undetailed);
+  return false;
+}
+
+WallTime JobMatcher::start_of(const JobView& job) const {
+  const TimeSpan utc = job.utc_times();
+  return from_unix_ms(utc.empty() ? estimate_utc_ms(job.plant_times.first_ms) : utc.first_ms);
+}
+
+void JobMatcher::add_warnings(Trace& trace) const {
+  if (!unchecked_.empty()) {
+    trace.add_warning({"details-missing",
+                       "some older steps have no record of their materials or recipe and were not "
+                       "checked; to include them, trace by station and period only",
+                       from_unix_ms(unchecked_.last_ms)});
+  }
+  if (!estimated_.empty()) {
+    trace.add_warning({"times-estimated",
+                       "some older steps have no dates, so their times were estimated from the "
+                       "plant clock; allow a margin around the period",
+                       from_unix_ms(estimated_.last_ms)});
+  }
+}
+
+void JobMatcher::add_purge_warning(Trace& trace, stations::PlantTime purged_ms) const {
+  const std::int64_t until_ms = estimate_utc_ms(purged_ms);
+  if (period_.first_ms > until_ms) return;
+  trace.add_warning({"archive-purged",
+                     "lots older than plant.lot_retention_years were purged from the archive and "
+                     "are not listed",
+                     from_unix_ms(until_ms)});
+}
+
+}  // namespace cohort::services::scheduling

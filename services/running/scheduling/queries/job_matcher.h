@@ -1,0 +1,41 @@
+/// Compares jobs with a trace's filter, and notes the jobs whose records do not allow an exact
+/// comparison.
+#pragma once
+
+#include <cstdint>
+
+#include "services/clients/scheduling/trace/api.h"
+#include "services/running/scheduling/storage/job_summary.h"
+#include "stations/model/plant_clock.h"
+
+namespace cohort::services::scheduling {
+
+class JobMatcher {
+ public:
+  /// Requires: `filter` outlives the matcher. `clock` dates the records that have no UTC times.
+  JobMatcher(const TraceFilter& filter, const stations::PlantClock& clock);
+
+  bool matches(const JobView& job);
+  /// Returns false only if none of the summarized jobs matches.
+  bool may_match(const JobSummary& summary);
+  /// Returns the job's track-in time, which is an estimate if the record has no UTC times.
+  WallTime start_of(const JobView& job) const;
+
+  /// Adds warnings about the jobs and summaries that were compared so far.
+  void add_warnings(Trace& trace) const;
+  /// Adds a warning if lots that closed before `purged_ms` could have matched.
+  void add_purge_warning(Trace& trace, stations::PlantTime purged_ms) const;
+
+ private:
+  std::int64_t estimate_utc_ms(stations::PlantTime at_ms) const;
+  TimeSpan estimate_utc(const TimeSpan& plant_times) const;
+  void note_undetailed(const TimeSpan& plant_times);
+
+  const TraceFilter& filter_;
+  stations::PlantClock clock_;
+  TimeSpan period_;
+  TimeSpan unchecked_;  ///< UTC times of the jobs that lack the details that the filter needs.
+  TimeSpan estimated_;  ///< Estimated UTC times of the matching jobs that have no recorded ones.
+};
+
+}  // namespace cohort::services::scheduling
