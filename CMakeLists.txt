@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(cohort VERSION 0.4.0 DESCRIPTION "Control suite for semiconductor plants" LANGUAGES CXX)
+project(cohort VERSION 0.5.0 DESCRIPTION "Control suite for semiconductor plants" LANGUAGES CXX)
 
 # A project that has this one inside it (FetchContent, add_subdirectory) gets the platform's libraries,
 # builds those that it links, and needs nothing that only the rest uses.

@@ -67,7 +67,8 @@ def publish(staging: Path, folder: Path) -> None:
     """Moves the backup into `folder` once it is on disk, and then deletes the history files of the backup that it replaces."""
     for path in staging.rglob("*"):
         sync(path)
-    replaced = history_folders(folder)
+    # The archive of a site that has left the plant stays, and needs its files.
+    replaced = [path for path in history_folders(folder) if (staging / f"{path.stem}.tar.gz").exists()]
     for path in history_folders(staging):
         path.rename(folder / path.name)
     sync(folder)
@@ -76,33 +77,48 @@ def publish(staging: Path, folder: Path) -> None:
         target.parent.mkdir(parents=True, exist_ok=True)
         path.replace(target)
     sync(folder)
-    # The archive of a site that has left the plant stays, and needs its files.
     for path in replaced:
-        if any(other not in replaced for other in folder.glob(f"{path.stem}.history-*")):
-            shutil.rmtree(path)
+        shutil.rmtree(path)
 
 
-def save_site(host: Host, staging: Path, previous: Path) -> str:
+def save_site(host: Host, staging: Path, previous: Path, is_incremental: bool) -> str:
     """Writes a site's archive and history files into `staging`. Returns the archive's checksum."""
     folder = Path(tempfile.mkdtemp(prefix=f"site-{host.number}.history-", dir=staging))
     copy = SiteCopy(host, folder, read_earlier_files(previous, host))
     try:
         saved = copy.run()
         size = sum((folder / name).stat().st_size for name in saved.files)
-        checksum = write_archive(staging / archive_name(host), host, saved)
+        checksum = write_archive(staging / archive_name(host), host, saved, is_incremental)
     except DeployError:
         shutil.rmtree(folder)
         raise
-    report(f"{host.name}: {archive_name(host)} and {folder.name}, {size / 1e6:.1f} MB; copied {copy.received_bytes / 1e6:.1f} MB from the host")
+    if not is_incremental:
+        shutil.rmtree(folder)
+    names = archive_name(host) + f" and {folder.name}" * is_incremental
+    report(f"{host.name}: {names}, {size / 1e6:.1f} MB; copied {copy.received_bytes / 1e6:.1f} MB from the host")
     return checksum
 
 
-def create_backup(plant: Plant, folder: Path, previous: Path | None) -> None:
+def choose_incremental(plant: Plant, folder: Path, previous: Path | None, layout: str | None) -> bool:
+    """Returns whether the history goes beside the archives. Scripts for release 0.3 copy only the archives, so its plants keep their layout."""
+    if layout or previous:
+        return layout != "single"
+    if "edition" not in plant.table["plant"] and not {"review_quality_holds", "pause_after_restore"} & plant.table.get("fab", {}).keys():
+        report_error("warning: copying all history into site-*.tar.gz, because the plant file has no edition. To copy only what has changed, "
+                     "add --layout incremental; to hide this warning, add --layout single")
+        return False
+    if any(folder.glob("site-*.tar.gz")) and not history_folders(folder):
+        report_error("warning: site-*.tar.gz no longer holds the history. Copy the whole backup folder, or add --layout single")
+    return True
+
+
+def create_backup(plant: Plant, folder: Path, previous: Path | None, layout: str | None) -> None:
     """Backs up every reachable host, then raises DeployError if any host was missed."""
     if previous and not any(previous.glob("site-*.tar.gz")):
         raise UsageError(f"--previous: there is no backup in {previous}")
     if any(isinstance(host, LocalHost) and folder.resolve().is_relative_to(Path(host.data).resolve()) for host in plant.hosts):
         raise UsageError(f"{folder} is inside the plant's data folder; choose a folder on another disk")
+    is_incremental = choose_incremental(plant, folder, previous, layout)
     os.umask(0o077)
     folder.mkdir(parents=True, exist_ok=True)
     configuration = {file.name: file.content for file in plant.named_files() if file.content is not None}
@@ -111,7 +127,7 @@ def create_backup(plant: Plant, folder: Path, previous: Path | None) -> None:
         staging = Path(temporary)
 
         def download(host: Host) -> None:
-            checksums[archive_name(host)] = save_site(host, staging, previous or folder)
+            checksums[archive_name(host)] = save_site(host, staging, previous or folder, is_incremental)
 
         saved = for_each(plant.hosts, download)
         if not saved:

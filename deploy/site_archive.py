@@ -2,7 +2,7 @@
 
 The archive site-N.tar.gz holds the site's state in a folder site-N. History grows large and mostly stays the same, so its
 files lie beside the archive in site-N.history-*, where they can be hard links to an earlier backup. The archive's first
-member lists them. Backups from releases 0.1 to 0.3 have no such list, and hold everything in the archive."""
+member lists them. A single archive, as releases 0.1 to 0.3 wrote it, has no such list and holds everything."""
 import dataclasses
 import gzip
 import io
@@ -57,14 +57,15 @@ def add_file(archive: tarfile.TarFile, host: Host, saved: SavedFiles, name: str)
         archive.addfile(member, file)
 
 
-def write_archive(path: Path, host: Host, saved: SavedFiles) -> str:
-    """Moves the files that are not history into an archive. Returns its SHA-256."""
-    history = {name: dataclasses.asdict(file) for name, file in saved.files.items() if is_history(name)}
-    index = json.dumps({"folder": saved.folder.name, "files": history}, indent=1).encode()
+def write_archive(path: Path, host: Host, saved: SavedFiles, is_incremental: bool) -> str:
+    """Moves the files into an archive, except for the history of an incremental backup. Returns the archive's SHA-256."""
+    history = {name: dataclasses.asdict(file) for name, file in saved.files.items() if is_incremental and is_history(name)}
     with tarfile.open(path, "w:gz", compresslevel=6) as archive:
-        member = tarfile.TarInfo(index_name(host))
-        member.size = len(index)
-        archive.addfile(member, io.BytesIO(index))
+        if is_incremental:
+            index = json.dumps({"folder": saved.folder.name, "files": history}, indent=1).encode()
+            member = tarfile.TarInfo(index_name(host))
+            member.size = len(index)
+            archive.addfile(member, io.BytesIO(index))
         for name in sorted(saved.files.keys() - history.keys()):
             add_file(archive, host, saved, name)
             (saved.folder / name).unlink()

@@ -151,12 +151,12 @@ inline constexpr Feature kToolNoteDetails{4};
 /// Every member accepts connections from tools and relays them.
 inline constexpr Feature kToolRelay{4};
 
-// ---- Level 5 (unreleased): all services
+// ---- Level 5 (release 0.4): all services
 
 /// Replicated replies and records carry a cause.
 inline constexpr Feature kCauses{5};
 
-// ---- Level 5 (unreleased): scheduling
+// ---- Level 5 (release 0.4): scheduling
 
 /// A hold stores its kind and station.
 inline constexpr Feature kHoldKinds{5};
@@ -191,7 +191,7 @@ inline constexpr Feature kLotImport{5};
 /// A lot can have a private route version, for an experiment or an unplanned rework.
 inline constexpr Feature kPrivateRoutes{5};
 
-// ---- Level 5 (unreleased): other services
+// ---- Level 5 (release 0.4): other services
 
 /// An alarm stores its kind, origin, station, lots and recommended command.
 inline constexpr Feature kAlarmFacts{5};
@@ -203,5 +203,10 @@ inline constexpr Feature kVoidRuns{5};
 inline constexpr Feature kLongHistory{5};
 /// Closed record chapters are compressed and indexed, and handover notes outlive them.
 inline constexpr Feature kPackedRecord{5};
+
+// ---- Level 6 (unreleased): plant book
+
+/// A model can have an edition. Plants without one get warnings in place of its refusals.
+inline constexpr Feature kEditions{6};
 
 }  // namespace cohort::feature

@@ -10,7 +10,7 @@ namespace cohort {
 /// Level of the first release (commit 27fe7dc).
 inline constexpr std::uint32_t kFirstLevel = 1;
 /// Highest level that this version supports.
-inline constexpr std::uint32_t kNewestLevel = 5;
+inline constexpr std::uint32_t kNewestLevel = 6;
 
 /// A format, message or decision that earlier releases do not support. All features are listed in
 /// platform/base/feature_table.h.

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "platform/base/editions.h"
 #include "platform/base/limits.h"
 #include "platform/config/files.h"
 #include "platform/config/plant_checks.h"
@@ -144,6 +145,10 @@ class PlantReader {
       file_.plant.sample_interval_ms =
           reader.integer("sample_interval_ms", kMinSampleIntervalMs, kMaxSampleIntervalMs)
               .value_or(kMaxSampleIntervalMs);
+    }
+    if (reader.has("edition")) {
+      file_.plant.edition = static_cast<std::uint16_t>(
+          reader.integer("edition", kLatestEdition, kLatestEdition).value_or(kNoEdition));
     }
     // Only checked here; see time_zone.h.
     constexpr const char* kZoneRule = "a tz database name, such as 'Asia/Taipei'";

@@ -42,6 +42,8 @@ struct Plant {
   std::int64_t lots_kept_years = 10;
   /// Interval at which the sensor service samples a station's readings port.
   std::int64_t sample_interval_ms = 250;
+  /// The key plant.edition, which selects stricter rules. Zero if the file has no such key.
+  std::uint16_t edition = 0;
 };
 
 struct Site {

@@ -8,7 +8,7 @@
 
 namespace cohort::config {
 
-/// Returns a text such as "cohortd 0.4.0 (release), build 5acf64c0ec7435b5": the version, the CMake
+/// Returns a text such as "cohortd 0.5.0 (release), build 5acf64c0ec7435b5": the version, the CMake
 /// preset, and the start of the linker's build ID, which `file PROGRAM` shows in full. Omits the
 /// preset or the ID if the program has none.
 std::string version_text(std::string_view program);

@@ -20,6 +20,7 @@ Chart make_chart(const ChartSpec& spec, RunSeries series) {
   Chart chart{.spec = spec, .unit = std::move(series.unit), .notes = std::move(series.notes)};
   chart.spec.source = std::move(series.source);
   chart.expired_before = series.expired_before;
+  chart.has_wafer_values = series.has_wafer_values;
   chart.points.reserve(series.runs.size());
   for (RunSample& run : series.runs) chart.points.push_back({std::move(run)});
   return chart;
@@ -141,9 +142,17 @@ std::optional<Capability> compute_capability(const Chart& chart,
     if (!uses_readings && point.value && limits.excludes(*point.value)) ++capability.out_of_spec;
   }
   capability.run_count = runs.size();
-  const IndividualValues values = capability.values = describe_individuals(runs);
-  capability.within = compute_indices({values.mean, values.within_sigma}, limits);
+  IndividualValues& values = capability.values = describe_individuals(runs);
   capability.overall = compute_indices({values.mean, values.overall_sigma}, limits);
+  // The readings of a trace are not independent, so their noise says nothing about the next run.
+  // An X-bar and S chart declares a run's values to be a sample.
+  const bool is_trace = !chart.has_wafer_values && chart.spec.type == ChartType::kIndividuals;
+  if (is_trace) {
+    for (Subgroup& run : runs) run = {.mean = run.mean, .size = 1};
+  }
+  const IndividualValues observed = describe_individuals(runs);
+  values.within_sigma = observed.within_sigma;
+  capability.within = compute_indices({observed.mean, observed.within_sigma}, limits);
   return capability;
 }
 
@@ -163,10 +172,14 @@ void add_capability_rows(const Chart& chart,
     return;
   }
   const Capability& capability = *chart.capability;
+  const std::string within = format_indices('C', capability.within);
+  const std::string overall = format_indices('P', capability.overall);
   rows.emplace_back(
       "Capability",
-      fmt::format("{}, {}{} in {} {} runs", format_indices('C', capability.within),
-                  format_indices('P', capability.overall),
+      fmt::format("{}{} in {} {} runs",
+                  capability.is_overstated()
+                      ? fmt::format("Ppk is far below Cpk, so go by {}, not {}", overall, within)
+                      : fmt::format("{}, {}", within, overall),
                   limits.lower && limits.upper ? "" : " (one-sided)", capability.run_count,
                   capability.is_of_baseline ? "baseline" : "plotted"));
   std::uint64_t values = 0;
@@ -267,6 +280,12 @@ Result<Chart> build_chart(const ChartSpec& spec, RunSeries series, const Baselin
   if (chart.baseline) add_baseline_warnings(chart);
   chart.capability = compute_capability(chart, *chosen, baseline.median_readings);
   return chart;
+}
+
+bool Capability::is_overstated() const {
+  constexpr double kMinPpkShare = 2.0 / 3;
+  return within.actual && overall.actual && *within.actual > 0 &&
+         *overall.actual < kMinPpkShare * *within.actual;
 }
 
 Result<void> check_unit(const Baseline& baseline, const std::string& unit) {

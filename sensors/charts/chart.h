@@ -114,6 +114,8 @@ struct RunSeries {
   std::vector<std::string> steps = {};    ///< Recipe steps that occur in `runs`.
   std::vector<std::string> notes = {};    ///< Explanations for missing runs or values.
   WallTime expired_before = {};  ///< The horizon, if runs or values are missing because of it.
+  /// True if each value belongs to a wafer. Otherwise a run's values are the readings of a trace.
+  bool has_wafer_values = false;
 };
 
 /// How well the individual values of some runs meet the specification.
@@ -128,6 +130,9 @@ struct Capability {
   /// Runs for which only the readings can give that number; see count_out_of_spec(). Until then,
   /// `out_of_spec` includes only their extremes.
   std::vector<RunSample> uncounted = {};
+
+  /// Returns true if Ppk is so far below Cpk that Cpk alone would mislead.
+  bool is_overstated() const;
 };
 /// Returns how many of the run's minimum and maximum are out of specification.
 std::uint64_t extremes_out_of_spec(const RunSample& run, const SpecLimits& limits);
@@ -140,6 +145,7 @@ struct Chart {
   std::vector<std::string> notes = {};
   std::vector<std::string> warnings = {};  ///< Reasons to distrust the limits.
   WallTime expired_before = {};            ///< See RunSeries::expired_before.
+  bool has_wafer_values = false;           ///< See RunSeries::has_wafer_values.
   /// Set if the chart has a specification limit and at least kMinBaselineRuns usable runs.
   std::optional<Capability> capability = {};
 };

@@ -9,6 +9,8 @@
 #include <set>
 #include <utility>
 
+#include "sensors/store/retention.h"
+
 namespace cohort::sensors::spc {
 namespace {
 
@@ -57,6 +59,12 @@ RunSample to_sample(const Run& run, const RunSummary& summary, const std::string
   sample.is_imported = run.route_step == 0;
   sample.is_expired = summary.is_expired && summary.has_gap;
   return sample;
+}
+
+/// Returns true if the run was imported from a table with a row for each of its wafers.
+bool lists_several_wafers(const Run& run) {
+  const auto has_several = [](const RunLot& lot) { return lot.wafers.contains(','); };
+  return run.route_step == 0 && std::ranges::any_of(run.lots, has_several);
 }
 
 std::vector<std::string> step_names(const std::vector<Run>& runs) {
@@ -118,6 +126,8 @@ task::Task<Result<RunSeries>> read_samples(Client history, ChartSource source,
   if (!reply) co_return std::unexpected(reply.error());
   RunSeries series{.source = source, .unit = reply->sensor.unit, .steps = step_names(query.runs)};
   series.source.step = source.step = match_step(series.steps, source.step);
+  series.has_wafer_values =
+      is_measurement(reply->sensor) || std::ranges::any_of(query.runs, lists_several_wafers);
   series.runs.reserve(query.runs.size());
   for (std::size_t i = 0; i < query.runs.size(); ++i) {
     series.runs.push_back(to_sample(query.runs[i], reply->summaries[i], source.step));

@@ -65,7 +65,7 @@ bool detect_quality(const table::Table& table, std::size_t index, const std::str
   }
   const bool has_codes = !column.codes.empty() && column.varies && column.unit.empty();
   if (has_codes && (is_opc || table::is_one_of(key, {"quality", "valid", "validity"}))) {
-    remarks.warn(
+    remarks.advise(
         fmt::format("column {} may mark bad readings; specify --quality-column {} with "
                     "--good-quality, or --quality-column none",
                     label, letter));

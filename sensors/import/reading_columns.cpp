@@ -217,11 +217,14 @@ class ColumnMapper {
     const TablePatterns patterns = scan_patterns(table_, candidates, time_of_);
     for (const auto& [index, pattern] : patterns.columns) {
       const bool is_likely = pattern.shares_times() || (pattern.is_cycle() && is_narrow);
-      if (is_likely ||
-          (is_narrow && pattern.has_repeats() && 2 * pattern.changes >= pattern.rows)) {
-        usage_.warn(index,
-                    "it alternates between a few names; if they are sensors, specify "
-                    "--sensor-columns, or else --ignore-columns");
+      constexpr const char* kAdvice =
+          "it alternates between a few names; if they are sensors, specify --sensor-columns, or "
+          "else --ignore-columns";
+      if (is_likely) {
+        usage_.warn(index, kAdvice);
+      } else if (is_narrow && pattern.has_repeats() && 2 * pattern.changes >= pattern.rows) {
+        remarks.advise(
+            fmt::format("column {} is not used; {}", column_label(table_, index), kAdvice));
       }
       if (!is_likely || pattern.distinct <= best_distinct) continue;
       best = index;
@@ -250,7 +253,7 @@ class ColumnMapper {
     const TablePatterns patterns = scan_patterns(table_, candidates, time_of_, kSampleRows);
     for (const auto& [index, pattern] : patterns.columns) {
       if (!pattern.is_cycle() || !pattern.shares_times()) continue;
-      remarks.warn(
+      remarks.advise(
           fmt::format("column {} cycles through {} numbers; if they identify sensors, "
                       "specify --sensor-columns {}, or else --sensor-columns none",
                       column_label(table_, index), pattern.distinct, table::column_letters(index)));

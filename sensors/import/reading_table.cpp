@@ -102,7 +102,7 @@ Result<void> ReadingTable::choose_times(std::set<std::size_t>& reserved) {
   for (std::size_t i = 0; i < table_.columns().size(); ++i) {
     if (times_.contains(i)) reserved.insert(i);
   }
-  if (!is_chosen) warn_about_other_times(table_, reserved, usage_);
+  if (!is_chosen) warn_about_other_times(table_, reserved, remarks_);
   if (!is_chosen || !first) return {};
   for (const std::size_t column : find_repeated_time_columns(table_, *first)) {
     if (reserved.contains(column)) continue;
@@ -250,7 +250,7 @@ void ReadingTable::warn_about_placeholders() {
   }
   placeholders_.clear();
   for (const auto& [value, use] : uses) {
-    remarks_.warn(
+    remarks_.advise(
         fmt::format("{0} is far from the other values in column {1}, and occurs {2} in the "
                     "file; if it marks a missing value, specify --missing={0}, or else "
                     "--missing none",

@@ -16,6 +16,13 @@ void Remarks::warn(std::string_view one, std::string_view many, std::int64_t lin
   record(warnings_[file_], one, many, line, example);
 }
 
+std::vector<std::string> Remarks::warnings(bool with_advice) const {
+  std::vector<std::string> texts = format(warnings_);
+  if (!with_advice) return texts;
+  for (std::string& text : advice()) texts.push_back(std::move(text));
+  return texts;
+}
+
 void Remarks::record(ByPlural& remarks, std::string_view one, std::string_view many,
                      std::int64_t line, std::string_view example) {
   auto found = remarks.find(many);

@@ -25,6 +25,9 @@ class Remarks {
             std::string_view example = {});
   /// Adds a warning that does not refer to a line.
   void warn(std::string_view text) { warn(text, text, 0); }
+  /// Adds a warning about data that is imported as it stands, and that release 0.3 accepted without
+  /// one. `--strict` tolerates it in the plants of that release.
+  void advise(std::string_view text) { record(advice_[file_], text, text, 0, {}); }
   /// Records what was detected for a layout option. The first file's value is kept.
   void detect(std::string option, std::vector<std::string> values) {
     detected_.emplace(std::move(option), std::move(values));
@@ -33,7 +36,9 @@ class Remarks {
 
   // These functions return one message per file and kind of remark, sorted by file and line.
   std::vector<std::string> notes() const { return format(notes_); }
-  std::vector<std::string> warnings() const { return format(warnings_); }
+  /// Includes the advice unless `with_advice` is false.
+  std::vector<std::string> warnings(bool with_advice = true) const;
+  std::vector<std::string> advice() const { return format(advice_); }
 
  private:
   struct Remark {
@@ -52,6 +57,7 @@ class Remarks {
   std::string file_;
   ByFile notes_;
   ByFile warnings_;
+  ByFile advice_;
   Layout detected_;
 };
 

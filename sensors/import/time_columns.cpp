@@ -6,6 +6,7 @@
 #include <cstdlib>
 
 #include "sensors/import/column_content.h"
+#include "sensors/import/reading_header.h"
 #include "sensors/import/time_formats.h"
 
 namespace cohort::sensors {
@@ -136,15 +137,16 @@ std::vector<std::size_t> find_repeated_time_columns(const table::Table& table, s
 }
 
 void warn_about_other_times(const table::Table& table, const std::set<std::size_t>& reserved,
-                            table::ColumnUsage& usage) {
+                            Remarks& remarks) {
   const std::vector<table::InputColumn>& columns = table.columns();
   for (std::size_t i = 0; i + 1 < columns.size(); ++i) {
     if (reserved.contains(i) || reserved.contains(i + 1) || !columns[i].varies ||
         !has_timestamps(columns[i]) || !columns[i + 1].is_numeric())
       continue;
-    usage.warn(i,
-               "if it has the times of the next column, list each time column with --time-column; "
-               "if not, use --ignore-columns");
+    remarks.advise(fmt::format(
+        "column {} is not used; if it has the times of the next column, list each time column with "
+        "--time-column; if not, use --ignore-columns",
+        column_label(table, i)));
   }
 }
 

@@ -30,7 +30,7 @@ std::vector<std::size_t> find_repeated_time_columns(const table::Table& table, s
 
 /// Warns about unused timestamps that may belong to the values on their right.
 void warn_about_other_times(const table::Table& table, const std::set<std::size_t>& reserved,
-                            table::ColumnUsage& usage);
+                            Remarks& remarks);
 
 class TimeColumns {
  public:

@@ -17,8 +17,6 @@ namespace {
 
 /// Probability that a mean exceeds its prediction interval in any test of a normal run.
 constexpr double kFalseAlarmRate = 0.001;
-/// Narrowest limit in sigmas. Real tools have heavier tails than a normal distribution.
-constexpr double kMinLimit = 6;
 /// Factor for the limits of all features but the mean, whose distributions are skewed.
 constexpr double kSkewFactor = 1.5;
 /// Smallest sigma of an extreme, as a fraction of the usual deviation within a run.
@@ -239,13 +237,13 @@ bool FeatureFit::equals_mean(double value) const {
   return std::abs(value - mean) <= rounding_error(mean);
 }
 
-RunFeatures::RunFeatures(std::vector<Run> runs, std::size_t sensor_count)
-    : runs_(std::move(runs)), limits_(runs_.size(), kMinLimit) {
+RunFeatures::RunFeatures(std::vector<Run> runs, std::size_t sensor_count, double min_limit)
+    : runs_(std::move(runs)), limits_(runs_.size(), min_limit) {
   const std::size_t tests =
       std::max<std::size_t>(1, sensor_count) * scored_steps(runs_.front()).size();
   for (std::size_t count = kMinBaselineRuns; count < limits_.size(); ++count) {
     const double limit = prediction_limit(static_cast<double>(count), tests);
-    if (limit <= kMinLimit) break;
+    if (limit <= min_limit) break;
     limits_[count] = limit;
   }
 }

@@ -70,12 +70,16 @@ struct SensorFeatures {
   std::vector<bool> is_expired = {};           ///< One entry per run.
 };
 
+/// Narrowest limit in sigmas. Real tools have heavier tails than a normal distribution.
+inline constexpr double kDefaultMinLimit = 6;
+
 /// The features of a run and of the candidates for its baseline.
 class RunFeatures {
  public:
   /// Requires: `runs` has the compared run, followed by the candidates in time order.
-  /// `sensor_count` is the number of sensors that will be added.
-  RunFeatures(std::vector<Run> runs, std::size_t sensor_count);
+  /// `sensor_count` is the number of sensors that will be added. A mean's limit is a prediction
+  /// interval, but at least `min_limit` sigmas.
+  RunFeatures(std::vector<Run> runs, std::size_t sensor_count, double min_limit = kDefaultMinLimit);
 
   /// Requires: `answer` has one summary for each run.
   void add_sensor(const RunSummaryAnswer& answer);

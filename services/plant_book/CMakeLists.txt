@@ -4,7 +4,7 @@ cohort_add_library(dispatch LAYER services INSTRUMENTED
   SOURCES rules/archive.cpp types/archive.h rules/batch.cpp state/book.cpp state/book.h CUT state/book_codec.cpp state/book_codec.h state/book_fields.h CUT state/command_codec.cpp rules/change.cpp rules/change.h types/command.h consequence.cpp consequence.h
     types/equipment_state.cpp types/equipment_state.h rules/holds.cpp rules/holds.h invariants.cpp types/limits.h rules/load_ports.cpp rules/load_ports.h CUT types/lot.cpp types/lot.h types/hold_facts.cpp types/hold_facts.h state/lot_table.h rules/lots.cpp rules/lots.h
     rules/materials.cpp rules/materials.h rules/model_change.cpp rules/model_change.h
-    rules/change_control.cpp rules/change_control.h state/operation_fields.h
+    rules/strict_rules.cpp rules/strict_rules.h rules/change_control.cpp rules/change_control.h state/operation_fields.h
     rules/moves.cpp rules/moves.h rules/obstacles.cpp rules/obstacles.h rules/orders.cpp rules/orders.h queues/index_set.h CUT queues/planned_clock.cpp queues/planned_clock.h plant_book.cpp plant_book.h
     rules/queue_time.cpp rules/queue_time.h queues/queues.cpp queues/queues.h rules/recipe_states.cpp rules/recipe_states.h rules/release_plan.cpp rules/release_plan.h CUT report.cpp report.h
     rules/routes.cpp rules/routes.h rules/rules.cpp rules/rules.h queues/dispatch_candidates.cpp queues/dispatch_candidates.h rules/station_states.cpp rules/station_states.h state/stockers.cpp state/stockers.h queues/admission_gate.cpp queues/admission_gate.h rules/wafers.cpp rules/wafers.h why.cpp dispatch_list.cpp dispatch_list.h types/words.h

@@ -318,6 +318,7 @@ Result<std::string> consequence_of(const PlantBook& book, const Command& command
     lines.push_back(fmt::format("new lots: {}", fmt::join(applied.released, ", ")));
   }
   add_lots(before.book(), after.book(), told, lines);
+  if (!applied.edition_warning.empty() && to == nullptr) lines.push_back(applied.edition_warning);
   if (to != nullptr) {
     const std::string lifted =
         describe_lifted(before.book(), to->model, assign_routes(before.book(), to->model));

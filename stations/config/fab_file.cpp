@@ -11,16 +11,16 @@ template <typename Read>
 Result<FabFile> with_model(const config::OtherTables& more, const Read& read) {
   PlantModel model;
   std::string policy;
-  bool pauses = false;
+  SafetySettings safety;
   auto plant = read([&](config::TableReader& root, const config::PlantFile& file) {
     FabReader reader(root, file);
     model = reader.read();
     policy = reader.policy();
-    pauses = reader.pauses_after_restore();
+    safety = reader.safety();
     if (more) more(root, file);
   });
   if (!plant) return std::unexpected(plant.error());
-  return FabFile{std::move(*plant), std::move(model), std::move(policy), pauses};
+  return FabFile{std::move(*plant), std::move(model), std::move(policy), std::move(safety)};
 }
 
 }  // namespace

@@ -13,14 +13,23 @@
 
 namespace cohort::stations {
 
+/// The settings that follow from plant.edition and the safety keys, other than those of the model.
+struct SafetySettings {
+  /// The key fab.pause_after_restore. By default, true with an edition or with manual tools.
+  bool pauses_after_restore = false;
+  /// True if the file has no edition, no safety key and no model key of release 0.4.
+  bool is_release3_file = false;
+  /// What the latest edition would change for this plant, one sentence each.
+  std::vector<std::string> edition_changes = {};
+};
+
 struct FabFile {
   config::PlantFile plant;
   PlantModel model;  ///< empty: the file has no [fab] and no stations
   /// The rule by which stations choose lots when the plant begins (policy_names.h); empty: not
   /// said.
   std::string policy = {};
-  /// The key fab.pause_after_restore. By default, true if the plant has manual tools.
-  bool pauses_after_restore = false;
+  SafetySettings safety = {};
 };
 
 /// Returns true if the station is a manual tool, which has no address, port or profile.

@@ -84,8 +84,41 @@ std::string read_part_name(config::TableReader& reader, const char* key) {
   return *name;
 }
 
+bool FabReader::read_safety_key(Reader& fab, const char* key, StrictRule rule, bool old_default,
+                                std::string_view effect) {
+  if (fab.has(key)) return fab.flag(key).value_or(false);
+  if (old_default || rule.is_in(model_.edition)) return true;
+  safety_.edition_changes.push_back(fmt::format("{} (fab.{})", effect, key));
+  return false;
+}
+
+void FabReader::read_safety(Reader& fab) {
+  model_.edition = plant_.plant.edition;
+  model_.reviews_quality_holds =
+      read_safety_key(fab, "review_quality_holds", strict::kQualityHoldReview, false,
+                      "releasing a quality hold needs an engineer and a reason");
+  safety_.pauses_after_restore =
+      read_safety_key(fab, "pause_after_restore", strict::kPauseAfterRestore,
+                      std::ranges::any_of(model_.stations, &Station::is_manual),
+                      "after a restore, no job starts until `cohort plant resume`");
+  safety_.is_release3_file = !has_level5_fields(model_) && !fab.has("review_quality_holds") &&
+                             !fab.has("pause_after_restore");
+  if (safety_.is_release3_file) {
+    safety_.edition_changes.emplace_back(
+        "a change that ends a running restriction needs --lift-restrictions, and a rework that "
+        "omits its rework route needs --bypass-rework-route");
+    safety_.edition_changes.emplace_back(
+        "`history import --strict` also refuses doubtful values and columns");
+    safety_.edition_changes.emplace_back(
+        "backups are incremental, so a script must copy the whole folder, not just site-*.tar.gz");
+  }
+}
+
 PlantModel FabReader::read() {
-  if (!root_.has("fab") && plant_.stations.empty()) return {};
+  if (!root_.has("fab") && plant_.stations.empty()) {
+    safety_.is_release3_file = plant_.plant.edition == kNoEdition;
+    return {};
+  }
   const toml::table* const table =
       root_.table("fab", "the production model: [fab.layout], [[fab.families]] ...");
   if (table == nullptr) return {};
@@ -101,12 +134,7 @@ PlantModel FabReader::read() {
   read_routes(fab);
   read_products(fab);
   if (fab.has("policy")) read_policy(fab);
-  if (fab.has("review_quality_holds")) {
-    model_.reviews_quality_holds = fab.flag("review_quality_holds").value_or(false);
-  }
-  pauses_after_restore_ = fab.has("pause_after_restore")
-                              ? fab.flag("pause_after_restore").value_or(false)
-                              : std::ranges::any_of(model_.stations, &Station::is_manual);
+  read_safety(fab);
   if (fab.has("reticles")) read_reticles(fab);
   if (fab.has("resists")) read_resists(fab);
   fab.finish();

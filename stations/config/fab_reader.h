@@ -9,6 +9,7 @@
 
 #include "platform/config/plant_file.h"
 #include "platform/config/reader.h"
+#include "stations/config/fab_file.h"
 #include "stations/model/plant_model.h"
 
 namespace cohort::stations {
@@ -27,14 +28,17 @@ class FabReader {
   PlantModel read();
   /// The key fab.policy; empty: the file does not have it.
   const std::string& policy() const { return policy_; }
-  /// Returns fab.pause_after_restore, or its default. Requires: the model has been read.
-  bool pauses_after_restore() const { return pauses_after_restore_; }
+  /// Requires: the model has been read.
+  const SafetySettings& safety() const { return safety_; }
 
  private:
   using Reader = config::TableReader;
   using Names = std::map<std::string, std::size_t, std::less<>>;
 
   void read_policy(Reader& fab);
+  void read_safety(Reader& fab);
+  bool read_safety_key(Reader& fab, const char* key, StrictRule rule, bool old_default,
+                       std::string_view effect);
   void read_transport(Reader& fab);
   void read_layout(Reader& fab);
   std::size_t read_room(Reader& family);
@@ -73,7 +77,7 @@ class FabReader {
   const config::PlantFile& plant_;
   PlantModel model_;
   std::string policy_;
-  bool pauses_after_restore_ = false;
+  SafetySettings safety_;
   bool derives_areas_ = false;  ///< True if the areas are the rooms that the families name.
   Names areas_;
   Names families_;

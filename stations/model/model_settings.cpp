@@ -64,6 +64,9 @@ class SettingLister {
     if (!is_audit_ || model_.has_manual_transport) {
       add("transport", model_.has_manual_transport ? "manual" : "vehicles");
     }
+    if (!is_audit_ || model_.edition != kNoEdition) {
+      add("edition", model_.edition == kNoEdition ? "none" : std::to_string(model_.edition));
+    }
     return std::move(settings_);
   }
 

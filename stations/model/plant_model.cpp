@@ -98,7 +98,8 @@ bool has_level5_fields(const PlantModel& model) {
     return !route.operations.empty() || !route.step_specs.empty();
   };
   const auto in_family = [](const Family& each) { return each.kind == EquipmentKind::kProcess; };
-  return model.reviews_quality_holds || model.has_manual_transport ||
+  // An edition is encoded after the fields of level 5, so it implies them.
+  return model.reviews_quality_holds || model.has_manual_transport || model.edition != kNoEdition ||
          std::ranges::any_of(model.stations, &Station::is_manual) ||
          std::ranges::any_of(model.families, in_family) ||
          std::ranges::any_of(model.recipes, in_recipe) ||

@@ -13,6 +13,7 @@
 #include <string_view>
 #include <vector>
 
+#include "platform/base/editions.h"
 #include "platform/base/result.h"
 #include "stations/model/equipment_kind.h"
 #include "stations/model/materials.h"
@@ -190,6 +191,7 @@ struct PlantModel {
   /// True if people carry the lots. There are then no vehicles, paths or stockers, and every job
   /// starts with a track-in.
   bool has_manual_transport = false;
+  std::uint16_t edition = kNoEdition;  ///< The key plant.edition.
   bool operator==(const PlantModel&) const = default;
 
   /// Null: there is none of this name.

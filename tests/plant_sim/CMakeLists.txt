@@ -69,7 +69,8 @@ add_test(NAME plant_sim_upgrades COMMAND cohort-plant-sim run --with upgrade --s
 add_test(NAME plant_sim_manual COMMAND cohort-plant-sim run --seed 20000001 --count 12 --keep-going --coverage)
 add_test(NAME plant_sim_wafers COMMAND cohort-plant-sim run --with wafer-faults --seed 31000001 --count 6 --keep-going)
 add_test(NAME plant_sim_tool_access COMMAND cohort-plant-sim run --seed 30000001 --count 4 --with dialects abort-job --keep-going)
-set(seed_tests wafers sessions manual tool_access seeds upgrades batched rules litho dialects charts records)
+add_test(NAME plant_sim_editions COMMAND cohort-plant-sim run --seed 50000001 --count 12 --keep-going)
+set(seed_tests editions wafers sessions manual tool_access seeds upgrades batched rules litho dialects charts records)
 list(TRANSFORM seed_tests PREPEND plant_sim_)
 # Seeds from 40,500,001 draw from all features (scenario.h).
 add_test(NAME plant_sim_sample COMMAND cohort-plant-sim run --seed 40500001 --count 16 --keep-going)

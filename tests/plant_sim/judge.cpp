@@ -17,6 +17,14 @@ bool had_no_records(Floor& floor, const std::string& station, Duration restarted
   });
 }
 
+/// Adds the options that a plant with a file of release 0.3 does not require.
+void add_implied_options(dispatch::Command& command) {
+  if (auto* rework = std::get_if<dispatch::ReworkLot>(&command))
+    rework->bypasses_rework_route = true;
+  if (auto* route = std::get_if<dispatch::ChangeRoute>(&command)) route->lifts_restrictions = true;
+  if (auto* model = std::get_if<dispatch::ChangeModel>(&command)) model->lifts_restrictions = true;
+}
+
 }  // namespace
 
 Judge::Judge(Context& context, Floor& floor, Cluster& cluster)
@@ -39,7 +47,9 @@ void Judge::excuse(const std::string& station) {
   excuses_[station] = {context_.now() + kExcuseTime, cluster_.book().counters.orders_created};
 }
 
-std::uint64_t Judge::on_command(const GeneratedCommand& generated) {
+std::uint64_t Judge::on_command(const GeneratedCommand& sent) {
+  GeneratedCommand generated = sent;
+  if (context_.scenario.has("release3-file")) add_implied_options(generated.command);
   const dispatch::Command& command = generated.command;
   const dispatch::Book& book = cluster_.book();
   check_questions(book);

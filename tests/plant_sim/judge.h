@@ -33,7 +33,7 @@ class Judge {
   ApprovalJudge& approvals() { return approvals_; }
 
   /// Records a command before it is sent, and returns an ID to pass to on_answer().
-  std::uint64_t on_command(const GeneratedCommand& generated);
+  std::uint64_t on_command(const GeneratedCommand& sent);
   void on_answer(std::uint64_t id, const Result<wire::Message>& answer);
   /// Returns true if `lots resolve` may have ended the order.
   bool was_resolved(std::uint64_t order) const { return resolved_orders_.contains(order); }

@@ -54,10 +54,14 @@ class PlantGenerator {
     if (FeatureSet(level).has(feature::kProcessRules) && scenario_.has("litho")) {
       Random random = stream("litho");
       add_litho_flows(model_, random);
-      if (FeatureSet(level).has(feature::kOperations) && random.chance(0.8))
+      if (FeatureSet(level).has(feature::kOperations) && !scenario_.has("release3-file") &&
+          random.chance(0.8))
         label_operations(model_);
     }
-    if (may_be_manual) add_manual_line();
+    if (may_be_manual && !scenario_.has("release3-file")) add_manual_line();
+    if (FeatureSet(level).has(feature::kEditions) && scenario_.has("edition")) {
+      model_.edition = kLatestEdition;
+    }
     file_.policy = static_cast<services::dispatch::Policy>(
         stream("policy").index(stations::kPolicyNames.size()));
     return file_;

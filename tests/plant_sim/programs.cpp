@@ -187,6 +187,7 @@ void Cluster::start_scheduling(Program& program) {
   options.restore_id = files_[program.site].restore_id;
   options.pauses_after_restore =
       context_.scenario.has("litho") || context_.scenario.seed >= kFirstManualSeed;
+  options.has_release3_file = context_.scenario.has("release3-file");
   options.random_seed = mix64(program.pid);
   options.file_modified = {context_.wall_now().ns - (context_.now() - file_modified_).count()};
   if (context_.scenario.has("small-book")) {

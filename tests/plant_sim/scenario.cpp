@@ -198,7 +198,7 @@ const std::vector<std::string>& feature_names() {
     std::vector<std::string> names(kBasicFeatures.begin(), kBasicFeatures.end());
     names.insert(names.end(), {"dialects", "charts", "records", "start-options", "many-stations",
                                "batched-updates", "litho", "two-person", "manual-tools",
-                               "manual-transport", "wafer-faults"});
+                               "manual-transport", "wafer-faults", "edition", "release3-file"});
     names.insert(names.end(), kRuleFeatures.begin(), kRuleFeatures.end());
     return names;
   }();
@@ -215,6 +215,7 @@ bool Scenario::has_event(std::string_view name) const {
 }
 
 std::uint32_t Scenario::level_before_upgrade() const {
+  if (seed >= kFirstEditionSeed && Random(seed, "release 0.4").chance(0.7)) return 5;
   if (has("litho")) return 4;
   return seed >= kFirstLevel4UpgradeSeed && Random(seed, "old release").chance(0.7) ? 4 : 3;
 }
@@ -250,8 +251,12 @@ Scenario generate_scenario(std::uint64_t seed) {
   Random wafers(seed, "wafer faults");
   if (seed >= kFirstWaferFaultSeed && scenario.has("dialects") && wafers.chance(0.7))
     scenario.features.emplace("wafer-faults");
+  if (seed >= kFirstEditionSeed) {
+    scenario.features.emplace(Random(seed, "edition").pick({"edition", "release3-file"}));
+  }
   // Manual tools report nothing, so most plants with wafer faults have none.
-  const bool may_be_manual = !scenario.has("wafer-faults") || wafers.chance(0.3);
+  const bool may_be_manual =
+      (!scenario.has("wafer-faults") || wafers.chance(0.3)) && !scenario.has("release3-file");
   if (seed >= kFirstManualSeed && may_be_manual)
     add_pilot_line({seed, "pilot line"}, length_ms, scenario);
   if (seed >= kFirstToolAccessSeed) add_tool_access({seed, "tool access"}, length_ms, scenario);

@@ -47,6 +47,8 @@ inline constexpr auto kToolAccessEvents =
     std::to_array<std::string_view>({"abort-job", "send-message", "display-text"});
 /// First seed whose dialect tools fail and skip wafers, and keep old results.
 inline constexpr std::uint64_t kFirstWaferFaultSeed = 30'000'001;
+/// First seed with the features `edition` and `release3-file`, and with upgrades from release 0.4.
+inline constexpr std::uint64_t kFirstEditionSeed = 50'000'001;
 
 /// A command or a fault. `choice` seeds the selection of its target and values from the plant's
 /// state, so an event remains valid when other events are removed.
@@ -68,7 +70,7 @@ struct Scenario {
   bool has(std::string_view feature) const;
   bool has_event(std::string_view name) const;
   bool may_lose_data() const { return has_event("restore") || has_event("forced-view"); }
-  /// Returns the level at which the feature `upgrade` starts: that of release 0.2 or 0.3.
+  /// Returns the level at which the feature `upgrade` starts: that of release 0.2, 0.3 or 0.4.
   std::uint32_t level_before_upgrade() const;
 };
 

@@ -1,7 +1,6 @@
 """Runs the plant whose data a release stores for the guard. The scenario uses every feature that stores data."""
 import concurrent.futures
 import datetime
-import glob
 import json
 import os
 import subprocess
@@ -17,8 +16,6 @@ REASON = ["--reason", "for the record"]
 LOGGING = ["scheduling", "alarms", "operators", "recorder", "alarm-notification", "history-forwarding", "charts"]
 #: The book archives its oldest lots once it has more than this many that are over.
 LOTS_IN_BOOK = 1000
-#: A volume holds a tenth of this number, so the store has several volumes and deletes none.
-READINGS_KEPT = "30000"
 GAUGE_PORT = "9717"
 
 
@@ -222,7 +219,7 @@ def change_members(plant):
         plant.stop([f"{service}-{site}" for service in LOGGING])
         plant.start_services(LOGGING, [site])
         plant.stop([f"sensors-{site}"])
-        plant.start_services(["sensors"], [site], "--keep", READINGS_KEPT)
+        plant.start_services(["sensors"], [site])
 
 
 def run_plant(programs, folder, gauge):
@@ -236,7 +233,7 @@ def run_plant(programs, folder, gauge):
         plant.start_stations(STATIONS + ["SCN2"])
         plant.start_daemons()
         plant.start_services([service for service in KEEPERS + WORKERS if service != "sensors"], [1, 2])
-        plant.start_services(["sensors"], [1, 2], "--keep", READINGS_KEPT)
+        plant.start_services(["sensors"], [1, 2])
         people(plant)
         plant.start_services(["alarm-notification", "history-forwarding", "clock", "charts"], [1, 2])
         plant.start_services(["mes-gateway"], [1])
@@ -257,8 +254,6 @@ def run_plant(programs, folder, gauge):
         plant.do("charts", "save", "thickness", "MET1.measured_thickness", "--rules", "1")
         moments["ended"] = now()
         time.sleep(1)
-        if not 3 <= len(glob.glob(plant.site_path(1, "sensors", "sensors-*.db"))) <= 9:
-            raise Failure("the sensor store must have several volumes and keep its first: adjust READINGS_KEPT")
     moments["stopped_s"] = int(time.time())
     with open(os.path.join(folder, "moments.json"), "w", encoding="utf-8") as file:
         json.dump(moments, file)

@@ -57,6 +57,7 @@ class TstReleaseFiles : public QObject {
     QTest::newRow("0.1") << "27fe7dc";
     QTest::newRow("0.2") << "0a4dde65";
     QTest::newRow("0.3") << "3d414700";
+    QTest::newRow("0.4") << "1b73a661";
   }
 
   void releasedSettings_arePreserved() {

@@ -5,7 +5,7 @@ import subprocess
 import sys
 
 #: The commit of each release, oldest first.
-RELEASES = {"0.1": "27fe7dc", "0.2": "0a4dde65", "0.3": "3d414700"}
+RELEASES = {"0.1": "27fe7dc", "0.2": "0a4dde65", "0.3": "3d414700", "0.4": "1b73a661"}
 
 
 class BuildError(Exception):

@@ -44,6 +44,7 @@ QString answerText(const client::Message& answer) {
     parts += tr("a job already sent to %1 may still start").arg(textFrom(order.text("station")));
   }
   if (answer.has("notice")) parts += textFrom(answer.text("notice"));
+  if (answer.has("warning")) parts += textFrom(answer.text("warning"));
   return parts.join(QStringLiteral(", "));
 }
 

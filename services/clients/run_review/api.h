@@ -87,6 +87,7 @@ struct CompareOptions {
   sensors::RunsQuery baseline = {};
   bool ignores_reference = false;
   std::size_t baseline_runs = sensors::kDefaultBaselineRuns;
+  double min_limit = sensors::kDefaultMinLimit;  ///< In sigmas.
   /// As for find_sensors(). If sensors are named, durations are not compared.
   std::vector<std::string> sensor_names = {};
   std::size_t trace_points = 0;

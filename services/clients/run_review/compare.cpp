@@ -119,7 +119,7 @@ task::Task<Result<sensors::Comparison>> score_run(sensors::Client store, sensors
                     "combinations; use --sensor or a smaller --baseline-runs",
                     infos->size(), steps, candidates->runs.size(), kMaxComparedStatistics));
   }
-  sensors::RunFeatures features(candidates->runs, infos->size());
+  sensors::RunFeatures features(candidates->runs, infos->size(), options.min_limit);
   sensors::RunSummaryQuery query{"", candidates->runs};
   for (const sensors::SensorInfo& info : *infos) {
     query.sensor = info.name;

@@ -26,8 +26,6 @@ constexpr std::string_view kNewPlant =
 {0}
 [fab]
 transport = "manual"
-review_quality_holds = true  # releasing a quality hold needs an engineer and a reason
-pause_after_restore = true   # after a restore, start no job until `cohort plant resume`
 )";
 
 std::optional<stations::FabFile> read_old_file(const ConversionTarget& target, ConversionLog& log) {

@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "platform/base/editions.h"
+
 namespace cohort::services::sheets {
 namespace {
 
@@ -25,6 +27,7 @@ services = [
 
 [plant]
 name = "{0}"
+edition = {3}  # turns on the safe defaults: docs/guide/editions.md
 clock_factor = {2}
 # time_zone = "Europe/Berlin"  # for displaying and entering dates; the default is UTC
 data_directory = "{0}-data"  # relative to this file
@@ -42,7 +45,8 @@ port = 7401
 std::string format_plant_settings(std::string_view name, bool is_simulated) {
   return fmt::format(
       kPlantSettings, name, is_simulated ? R"( { name = "transport", sites = [1] },)" : "",
-      is_simulated ? "3600  # one plant hour per second; use 1 with real tools" : "1");
+      is_simulated ? "3600  # one plant hour per second; use 1 with real tools" : "1",
+      kLatestEdition);
 }
 
 }  // namespace cohort::services::sheets

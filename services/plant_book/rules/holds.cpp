@@ -18,6 +18,7 @@
 #include "services/plant_book/rules/permits.h"
 #include "services/plant_book/rules/records.h"
 #include "services/plant_book/rules/recovery.h"
+#include "services/plant_book/rules/strict_rules.h"
 #include "services/plant_book/rules/wafer_results.h"
 #include "services/plant_book/types/hold_facts.h"
 #include "services/plant_book/types/limits.h"
@@ -123,26 +124,35 @@ void record_release(const Book& book, Lot& lot, const Hold& hold, const std::str
   if (cause.kind == HoldKind::kResultOwed) waive_results_left_behind(book, lot);
 }
 
+/// Checks that the release of a quality hold has an engineer and a reason.
+Result<void> check_review(const Book& book, const Lot& lot, const Hold& hold,
+                          const std::string& reason) {
+  const HoldKind kind = hold_cause(hold).kind;
+  if (!catalog::is_quality_hold(kind)) return {};
+  if (!book.origin.may_waive) {
+    return refused(cause::kRoleRequired,
+                   "hold {} of lot {} is a quality hold ({}); only an engineer can release it",
+                   hold.number, lot.id, name_of(kind));
+  }
+  // The MES gateway can select a hold by its reason, which does not justify the release.
+  if (reason.find_first_not_of(" \t\r\n") == std::string::npos || reason == hold.reason) {
+    return invalid(cause::kReasonInvalid,
+                   "hold {} of lot {} is a quality hold ({}); release it with a reason that says "
+                   "why the wafers may continue",
+                   hold.number, lot.id, name_of(kind));
+  }
+  return {};
+}
+
 }  // namespace
 
-Result<void> check_release(const Book& book, const Lot& lot, const Hold& hold,
+Result<void> check_release(Change& change, const Lot& lot, const Hold& hold,
                            const std::string& reason) {
+  const Book& book = change.book;
   if (!book.rules().has(feature::kCompleteHistory)) return {};
-  const HoldKind kind = hold_cause(hold).kind;
-  if (book.model.reviews_quality_holds && catalog::is_quality_hold(kind)) {
-    if (!book.origin.may_waive) {
-      return refused(cause::kRoleRequired,
-                     "hold {} of lot {} is a quality hold ({}); only an engineer can release it",
-                     hold.number, lot.id, name_of(kind));
-    }
-    // The MES gateway can select a hold by its reason, which does not justify the release.
-    if (reason.find_first_not_of(" \t\r\n") == std::string::npos || reason == hold.reason) {
-      return invalid(cause::kReasonInvalid,
-                     "hold {} of lot {} is a quality hold ({}); release it with a reason that says "
-                     "why the wafers may continue",
-                     hold.number, lot.id, name_of(kind));
-    }
-  }
+  Result<void> review = check_review(book, lot, hold, reason);
+  if (!review && book.model.reviews_quality_holds) return review;
+  warn_about_edition(change, strict::kQualityHoldReview, review);
   return reason.empty() ? Result<void>() : check_reason(book, reason);
 }
 
@@ -331,7 +341,7 @@ Result<void> carry_out(Change& change, const ReleaseHold& release) {
     return invalid<texts::kUnknownHold>(cause::kHoldUnknown, book, lot.id, number,
                                         list_of_holds(book, lot));
   }
-  if (auto allowed = check_release(book, lot, *hold, release.reason); !allowed) return allowed;
+  if (auto allowed = check_release(change, lot, *hold, release.reason); !allowed) return allowed;
   record_release(book, lot, *hold, release.reason);
   lot.holds.erase(hold);
   on_hold_released(book, lot, number);

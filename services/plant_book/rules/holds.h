@@ -19,7 +19,7 @@ std::uint32_t add_hold(const Book& book, Lot& lot, std::optional<HoldCause> caus
 /// Adds a hold unless one with this reason is in effect. Returns true if it added the hold.
 bool add_hold_once(const Book& book, Lot& lot, const HoldCause& cause, const std::string& reason);
 /// Checks the reason for a release, and enforces PlantModel::reviews_quality_holds.
-Result<void> check_release(const Book& book, const Lot& lot, const Hold& hold,
+Result<void> check_release(Change& change, const Lot& lot, const Hold& hold,
                            const std::string& reason);
 /// Queues a lot for its new step, or for the transfer to that step. A held lot stays held while any
 /// of its holds is in effect. Requires: the lot has no order.

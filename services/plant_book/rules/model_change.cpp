@@ -16,6 +16,7 @@
 #include "services/plant_book/rules/recovery.h"
 #include "services/plant_book/rules/routes.h"
 #include "services/plant_book/rules/station_states.h"
+#include "services/plant_book/rules/strict_rules.h"
 #include "services/plant_book/types/limits.h"
 
 namespace cohort::services::dispatch {
@@ -254,7 +255,9 @@ Result<void> carry_out(Change& change, const ChangeModel& to) {
   if (book.rules().has(feature::kValidation)) {
     if (auto valid = validate_edit(book, to.model); !valid) return valid;
   }
-  if (auto kept = check_nothing_lifted(book, to, versions); !kept) return kept;
+  if (auto kept = enforce_lifting_check(change, check_nothing_lifted(book, to, versions)); !kept) {
+    return kept;
+  }
   if (auto idle = check_tool_modes(book, to.model); !idle) return idle;
   if (auto unique = check_new_station_names(book, to.model); !unique) return unique;
   const bool had_manual_transport = book.model.has_manual_transport;

@@ -11,6 +11,7 @@
 #include "services/plant_book/rules/lots.h"
 #include "services/plant_book/rules/owed_results.h"
 #include "services/plant_book/rules/records.h"
+#include "services/plant_book/rules/strict_rules.h"
 #include "services/plant_book/state/wafer_groups.h"
 
 namespace cohort::services::dispatch {
@@ -26,7 +27,23 @@ bool enters_route_from_loop(const Route& route, const Lot& lot, std::uint16_t to
          lot.step >= route.rule_at(inspection).rework.to_step;
 }
 
-Result<void> rework_lot(const Book& book, Lot& lot, const ReworkLot& rework) {
+Result<void> check_nothing_bypassed(const Route& route, const Lot& lot, const ReworkPlan& plan,
+                                    const std::string& abandoned) {
+  if (plan.bypassed != 0) {
+    return refused(cause::kReworkRouteBypassed,
+                   "lot {0} would repeat step {1} without its rework route; to run that route "
+                   "first, use --step {2}; to omit it, add --bypass-rework-route",
+                   lot.id, route.rule_at(plan.bypassed).rework.to_step, plan.bypassed + 1);
+  }
+  if (abandoned.empty()) return {};
+  return refused(cause::kReworkRouteBypassed,
+                 "lot {} is being reworked, and would leave out {}; if that is intended, add "
+                 "--bypass-rework-route",
+                 lot.id, abandoned);
+}
+
+Result<void> rework_lot(Change& change, Lot& lot, const ReworkLot& rework) {
+  const Book& book = change.book;
   const Route& route = book.route_of(lot);
   const bool is_ahead = enters_route_from_loop(route, lot, rework.to_step);
   if (!is_ahead && (rework.to_step < 1 || rework.to_step >= lot.step)) {
@@ -37,18 +54,10 @@ Result<void> rework_lot(const Book& book, Lot& lot, const ReworkLot& rework) {
   }
   const Result<ReworkPlan> plan = plan_rework(route, lot, lot.step, rework.to_step);
   if (!plan) return std::unexpected(plan.error());
-  if (plan->bypassed != 0 && !rework.bypasses_rework_route) {
-    return refused(cause::kReworkRouteBypassed,
-                   "lot {0} would repeat step {1} without its rework route; to run that route "
-                   "first, use --step {2}; to omit it, add --bypass-rework-route",
-                   lot.id, route.rule_at(plan->bypassed).rework.to_step, plan->bypassed + 1);
-  }
   const std::string abandoned = describe_cut_rework(route, lot.step, rework.to_step);
-  if (!abandoned.empty() && !rework.bypasses_rework_route) {
-    return refused(cause::kReworkRouteBypassed,
-                   "lot {} is being reworked, and would leave out {}; if that is intended, add "
-                   "--bypass-rework-route",
-                   lot.id, abandoned);
+  if (!rework.bypasses_rework_route) {
+    auto kept = enforce_lifting_check(change, check_nothing_bypassed(route, lot, *plan, abandoned));
+    if (!kept) return kept;
   }
   add_note(
       book, lot, NoteKind::kCorrection,
@@ -151,7 +160,7 @@ Result<void> carry_out(Change& change, const ReworkLot& rework) {
   Lot& lot = **found;
   const bool was_held = lot.state == LotState::kHeld;
   const Result<void> done = book.rules().has(feature::kDerivedRules)
-                                ? rework_lot(book, lot, rework)
+                                ? rework_lot(change, lot, rework)
                                 : level4::rework(book, lot, rework.to_step);
   if (!done) return done;
   queue_for_next_step(book, lot);

@@ -20,6 +20,7 @@
 #include "services/plant_book/rules/recovery.h"
 #include "services/plant_book/rules/rework.h"
 #include "services/plant_book/rules/routes.h"
+#include "services/plant_book/rules/strict_rules.h"
 #include "services/plant_book/state/wafer_groups.h"
 #include "services/plant_book/types/limits.h"
 
@@ -74,7 +75,8 @@ std::string describe_abandoned_rework(const Route& old_route, const Lot& lot, co
   return {};
 }
 
-Result<void> change_route(const Book& book, Lot& lot, const ChangeRoute& to) {
+Result<void> change_route(Change& change, Lot& lot, const ChangeRoute& to) {
+  const Book& book = change.book;
   const Route& route = book.model.route_of(book.product_of(lot));
   const auto matches = match_versions(book.model, book.route_of(lot), route);
   Lot moved = renumbered(book, lot, route, to.next_step, matches);
@@ -96,7 +98,8 @@ Result<void> change_route(const Book& book, Lot& lot, const ChangeRoute& to) {
   for (std::string& each : lifted_restrictions(book, lot, route, moved, matches)) {
     lifted.push_back(std::move(each));
   }
-  if (auto allowed = check_lifting(lot, lifted, to.lifts_restrictions); !allowed) return allowed;
+  auto allowed = enforce_lifting_check(change, check_lifting(lot, lifted, to.lifts_restrictions));
+  if (!allowed) return allowed;
   add_note(book, moved, NoteKind::kCorrection,
            {fmt::format("route version changed at {}; next: {}", step_text(book, lot),
                         step_text(book, moved)),
@@ -305,7 +308,7 @@ Result<void> carry_out(Change& change, const ChangeRoute& to) {
     lot.route = 0;
     lot.step = to.next_step;
     begin_rerouted_pass(lot);
-  } else if (auto changed = change_route(book, lot, to); !changed) {
+  } else if (auto changed = change_route(change, lot, to); !changed) {
     return changed;
   }
   book.manual.undo_points.erase(lot.id);

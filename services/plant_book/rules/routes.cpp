@@ -265,6 +265,11 @@ Result<void> check_model_supported(const Book& book, const PlantModel& model) {
         "cannot use process rules, such as sampling or PM plans, until every host is upgraded; to "
         "list the remaining hosts, run: cohort sites");
   }
+  if (!book.rules().has(feature::kEditions) && model.edition != kNoEdition) {
+    return refused(cause::kUpgradeRequired,
+                   "cannot use plant.edition until every host is upgraded; to list the remaining "
+                   "hosts, run: cohort sites");
+  }
   if (!book.rules().has(feature::kOperations) && stations::needs_level5(model)) {
     return refused(cause::kUpgradeRequired,
                    "cannot use manual tools or transport, the kind 'process', operation labels, "
@@ -348,6 +353,9 @@ std::string difference_text(const Book& book, const Lot& lot, std::uint16_t next
 Result<void> carry_out(Change& change, const UseLevel& use) {
   const bool kept_records = change.book.rules().has(feature::kCompleteHistory);
   change.book.level = std::max(change.book.level, use.level);
+  if (FeatureSet(use.level).has(feature::kEditions)) {
+    change.book.has_release3_file = use.has_release3_file;
+  }
   if (!kept_records) begin_records_of_open_jobs(change.book);
   add_missing_pasts(change.book);
   return {};

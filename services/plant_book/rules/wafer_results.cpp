@@ -73,7 +73,7 @@ Result<void> accept_wafers(Change& change, Lot& lot, const std::vector<WaferReco
   const Book& book = change.book;
   const UnresolvedWafers& unresolved = lot.unresolved;
   const Hold hold{unresolved.hold, {}, 0, HoldCause{HoldKind::kWaferResults}};
-  if (auto allowed = check_release(book, lot, hold, reason); !allowed) return allowed;
+  if (auto allowed = check_release(change, lot, hold, reason); !allowed) return allowed;
   add_note(book, lot, NoteKind::kWaiver,
            {fmt::format("step {} is resolved as done ({})", unresolved.step,
                         describe_unresolved(chosen)),

@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-#include "platform/base/levels.h"
+#include "platform/base/editions.h"
 #include "services/plant_book/dispatching/learned_wait.h"
 #include "services/plant_book/state/lot_table.h"
 #include "services/plant_book/state/station_table.h"
@@ -256,6 +256,9 @@ struct Book {
   /// True once any lot has had a box or wafer ID. Other plants need not search for such IDs.
   bool has_own_ids = false;
   std::set<std::uint64_t> imported_rows;  ///< Hashes of all rows that ImportLots has loaded.
+  /// True if the plant file has none of the safety keys or model keys of release 0.4. Such a plant
+  /// lifts restrictions with a warning, because release 0.3 did not refuse that.
+  bool has_release3_file = false;
   Origin origin;  ///< Origin of the command that is being applied. Not encoded.
   /// True in a forecast, where every tool gets its jobs from automatic dispatch. Not encoded.
   bool simulates_operators = false;
@@ -264,8 +267,8 @@ struct Book {
   std::set<std::pair<std::uint16_t, std::uint16_t>> operator_limits;
   bool operator==(const Book&) const = default;
 
-  /// Returns the rule set that the book follows at its level.
-  FeatureSet rules() const { return FeatureSet(level); }
+  /// Returns the rule set that the book follows at its level and edition.
+  RuleSet rules() const { return {level, model.edition}; }
 
   /// Null: there is none of this name.
   const Lot* lot(std::string_view id) const;
@@ -315,6 +318,8 @@ struct Applied {
   ChangedRows changed;
   /// Explanation of why an accepted command takes effect only later; normally empty.
   std::string notice;
+  /// Why the latest edition would have refused the command; normally empty.
+  std::string edition_warning;
 };
 
 /// True for the last move of its lots.

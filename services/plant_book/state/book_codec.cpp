@@ -24,6 +24,8 @@ constexpr std::uint8_t kBookVersion = 7;
 constexpr std::uint8_t kProcessRulesVersion = 8;
 /// Adds operation_fields(). Used at any level, but only if the book has such fields.
 constexpr std::uint8_t kOperationsVersion = 9;
+/// Adds edition_fields(). Used at any level, but only if one of them is set.
+constexpr std::uint8_t kEditionVersion = 10;
 constexpr std::uint8_t kContentVersion = 1;  ///< of an archive's entries
 
 /// Names are limited when a command is validated, not when stored data is read: books without
@@ -226,6 +228,10 @@ void attachment_fields(auto& io, Of<Attachments> auto& x) {
   io(at_most(Attachments::kMaxConnectionsBytes, x.connections), x.applied_ns);
 }
 
+void edition_fields(auto& io, Of<Book> auto& book) {
+  io(book.model.edition, book.has_release3_file);
+}
+
 void import_fields(auto& io, Of<Book> auto& book) {
   io(book.has_own_ids, at_most(ImportLots::kMaxLotsEver, book.imported_rows));
 }
@@ -257,6 +263,7 @@ void mark_manual_tools(Book& book) {
 }
 
 std::uint8_t version_of(const Book& book) {
+  if (book.model.edition != kNoEdition || book.has_release3_file) return kEditionVersion;
   const auto has_labels = [](const auto& entry) {
     return !entry.second.route.operations.empty() || !entry.second.route.step_specs.empty();
   };
@@ -289,6 +296,7 @@ Bytes encode_book(const Book& book) {
     if (book.rules().has(feature::kWaferValues)) write_book_values(io, book);
     if (version >= kProcessRulesVersion) process_rule_fields(io, book);
     if (version >= kOperationsVersion) operation_fields(io, book);
+    if (version >= kEditionVersion) edition_fields(io, book);
     if (book.rules().has(feature::kHoldKinds)) hold_cause_fields(io, book);
     if (book.rules().has(feature::kCauses)) obstacle_cause_fields(io, book);
     if (book.rules().has(feature::kLastPm)) pm_origin_fields(io, book);
@@ -308,10 +316,10 @@ Bytes encode_book(const Book& book) {
 Result<Book> decode_book(ByteView bytes) {
   wire::Decoder in(bytes);
   const std::uint8_t version = in.u8();
-  if (version < kFirstBookVersion || version > kOperationsVersion) {
+  if (version < kFirstBookVersion || version > kEditionVersion) {
     return make_error(Errc::kVersion,
                       fmt::format("unsupported plant book version {}; supported: {} to {}", version,
-                                  kFirstBookVersion, kOperationsVersion));
+                                  kFirstBookVersion, kEditionVersion));
   }
   Book book;
   wire::ByteReader io = stored_data_reader(in);
@@ -327,6 +335,7 @@ Result<Book> decode_book(ByteView bytes) {
     if (book.rules().has(feature::kWaferValues)) read_book_values(in, book);
     if (version >= kProcessRulesVersion) process_rule_fields(io, book);
     if (version >= kOperationsVersion) operation_fields(io, book);
+    if (version >= kEditionVersion) edition_fields(io, book);
     if (book.rules().has(feature::kHoldKinds)) hold_cause_fields(io, book);
     if (book.rules().has(feature::kCauses)) obstacle_cause_fields(io, book);
     if (book.rules().has(feature::kLastPm)) pm_origin_fields(io, book);

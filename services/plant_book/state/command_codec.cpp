@@ -115,6 +115,23 @@ bool has_level5_model_change(const Command& command) {
          (change->lifts_restrictions || stations::has_level5_fields(change->model));
 }
 
+bool has_edition(const Command& command) {
+  const auto* const change = std::get_if<ChangeModel>(&command);
+  return change != nullptr && change->model.edition != kNoEdition;
+}
+
+bool has_release3_file(const Command& command) {
+  const auto* const use = std::get_if<UseLevel>(&command);
+  return use != nullptr && use->has_release3_file;
+}
+
+/// Reads the edition, which ends an encoded model if it has one.
+void read_edition(wire::Decoder& in, stations::PlantModel& model) {
+  if (in.left() == 0) return;
+  wire::ByteReader{in}(model.edition);
+  if (model.edition == kNoEdition) in.fail("unexpected bytes after the model");
+}
+
 /// Lists the fields that follow the process rules of a ChangeModel, if any of them is set.
 void level5_model_fields(auto io, Of<ChangeModel> auto& change) {
   operation_fields(io, change.model);
@@ -143,13 +160,15 @@ void appended_fields(auto io, Of<Command> auto& command) {
     io(route->lifts_restrictions);
   } else if (auto* const resolve = std::get_if<ResolveLot>(&command)) {
     io(at_most(std::numeric_limits<std::uint32_t>::max(), resolve->from_slots));
+  } else if (auto* const use = std::get_if<UseLevel>(&command)) {
+    io(use->has_release3_file);
   }
 }
 
 bool has_appended_fields(const Command& command) {
   return has_wafer_values(command) || has_named_values(command) || has_process_rules(command) ||
          has_hold_cause(command) || has_obstacle_cause(command) || has_later_options(command) ||
-         has_level5_model_change(command);
+         has_level5_model_change(command) || has_release3_file(command);
 }
 
 }  // namespace
@@ -170,6 +189,7 @@ void drop_later_options(Command& command, std::uint32_t level) {
 }
 
 std::uint32_t level_of(const Command& command) {
+  if (has_edition(command) || has_release3_file(command)) return feature::kEditions.level;
   if (has_later_options(command)) return feature::kDerivedRules.level;
   if (has_level5_model_change(command)) return feature::kOperations.level;
   if (has_obstacle_cause(command)) return feature::kCauses.level;
@@ -199,6 +219,7 @@ Bytes encode_model(const stations::PlantModel& model) {
   const bool has_level5_fields = stations::has_level5_fields(model);
   if (has_level5_fields || stations::has_process_rules(model)) process_rule_fields(io, model);
   if (has_level5_fields) operation_fields(io, model);
+  if (model.edition != kNoEdition) io(model.edition);
   return out.take();
 }
 
@@ -210,6 +231,7 @@ Result<stations::PlantModel> decode_model(ByteView bytes) {
   if (in.left() > 0) process_rule_fields(io, model);
   if (in.left() > 0) {
     operation_fields(io, model);
+    read_edition(in, model);
     if (!stations::has_level5_fields(model)) in.fail("unexpected bytes after the model");
   }
   if (auto finished = in.finish(); !finished) return std::unexpected(finished.error());
@@ -225,6 +247,7 @@ Bytes encode_command(const Command& command) {
   if (has_appended_fields(command)) appended_fields(io, command);
   if (has_named_values(command)) wire::Packer{out}(std::get<OrderDone>(command).results);
   if (has_level5_model_change(command)) level5_model_fields(io, std::get<ChangeModel>(command));
+  if (has_edition(command)) io(std::get<ChangeModel>(command).model.edition);
   const auto* const start = std::get_if<ReleaseLots>(&command);
   if (start != nullptr && has_later_options(command)) io(start->due_ms);
   if (start != nullptr && has_start_ids(*start)) start_id_fields(io, *start);
@@ -247,6 +270,7 @@ Result<Command> decode_command(ByteView bytes) {
     if (auto* const change = std::get_if<ChangeModel>(&command);
         change != nullptr && in.left() > 0) {
       level5_model_fields(wire::ByteReader(in), *change);
+      read_edition(in, change->model);
       if (!has_level5_model_change(command)) in.fail("unexpected bytes after the model");
     }
     if (auto* const start = std::get_if<ReleaseLots>(&command); start != nullptr && in.left() > 0) {

@@ -299,6 +299,7 @@ struct ChangeRoute {
 /// on.
 struct UseLevel {
   std::uint32_t level = kFirstLevel;
+  bool has_release3_file = false;  ///< See Book::has_release3_file. Encoded only if true.
 
   static void fields(auto& io, auto& x) { io.own(x.level); }
 };

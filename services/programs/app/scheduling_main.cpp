@@ -99,7 +99,8 @@ Result<Member<SchedulingService>> make(client::Host& host, services::MemberOptio
   const auto restore_id = read_restore_id(directory / "restored");
   if (!restore_id) return std::unexpected(restore_id.error());
   options.restore_id = *restore_id;
-  options.pauses_after_restore = file->pauses_after_restore;
+  options.pauses_after_restore = file->safety.pauses_after_restore;
+  options.has_release3_file = file->safety.is_release3_file;
   std::random_device random;
   options.random_seed = std::uniform_int_distribution<std::uint64_t>()(random);
   options.archive.kept_ms = host.plant().plant.lots_kept_years * services::dispatch::limits::kYear;

@@ -85,6 +85,10 @@ bool Workload::apply(const Command& command) {
 
 std::optional<Command> Workload::propose() {
   if (std::optional<Command> permit = permit_order()) return permit;
+  if (has_level5() && below(100) < (state().model.has_manual_transport ? 55 : 4)) {
+    return operate_tool();
+  }
+  if (has_level5() && below(100) < 8) return keep_records();
   const std::uint32_t percent = below(100);
   if (percent < 4) return start_lots();
   if (percent < 7) return disturb_order();
@@ -243,7 +247,7 @@ std::optional<Command> Workload::clear_disturbance() {
       const std::string found_at = below(4) == 0 ? pick(state().model.layout.areas) : "";
       remedies.emplace_back(ResolveLot{id, below(2) == 0, "checked", found_at});
     } else if (lot.state == LotState::kHeld && !lot.holds.empty()) {
-      remedies.emplace_back(ReleaseHold{id, pick(lot.holds).number});
+      remedies.emplace_back(ReleaseHold{id, pick(lot.holds).number, has_level5() ? "checked" : ""});
     }
     const Lot* const parent = lot.parent.empty() ? nullptr : state().lot(lot.parent);
     if (parent != nullptr && parent->step == lot.step && lot.order == 0 && parent->order == 0) {

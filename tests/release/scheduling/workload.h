@@ -52,6 +52,16 @@ class Workload {
   void add_rule_remedies(std::vector<Command>& remedies);
   void edit_rules(stations::PlantModel& model);
 
+  // Generators for level 5, defined in level5_commands.cpp.
+  bool has_level5() const { return state().level >= 5; }
+  std::optional<Command> operate_tool();
+  std::optional<Command> track_in(const services::dispatch::Lot& lot);
+  std::optional<Command> track_out(const services::dispatch::Lot& lot);
+  std::optional<Command> keep_records();
+  std::optional<Command> report_to_charts();
+  Command edit_route(const services::dispatch::Lot& lot);
+  std::string tool_for(const services::dispatch::Lot& lot);
+
   const services::dispatch::Book& state() const { return plant_.book.book(); }
   std::uint32_t below(std::size_t bound) {
     return static_cast<std::uint32_t>(random_.below(bound));

@@ -14,10 +14,11 @@ using namespace cohort::sensors::spc;
 namespace {
 
 /// Twelve lots whose means alternate between 399.5 and 400.5. Each run has the wafers in the step
-/// "measure", between two other steps with a reading of zero.
+/// "measure", between two other steps with a reading of zero. Without a list of wafers, the same
+/// values are a trace.
 class MeasuredLots {
  public:
-  explicit MeasuredLots(const std::vector<double>& offsets) {
+  explicit MeasuredLots(const std::vector<double>& offsets, const char* wafers = "1,2") {
     const sensors::SensorId sensor = store_->declare({"T.cd", "T", "cd", "nm"}).value();
     for (std::int64_t lot = 1; lot <= 12; ++lot) {
       const WallTime from{1'000 * lot};
@@ -31,6 +32,7 @@ class MeasuredLots {
       ++time.ns;
       store_->append(sensor, {.time = time}).value();
       sensors::Run run{std::to_string(lot), "T", "cd", from, time};
+      run.lots = {{"L", wafers}};
       run.recipe_steps = {{"load", from}, {"measure", {from.ns + 1}}, {"unload", time}};
       append_run(*store_, run).value();
     }
@@ -78,6 +80,22 @@ class TstCapability : public QObject {
                "Cp 0.47, Cpk 0.31, Pp 0.55, Ppk 0.37 in 10 baseline runs");
       QCOMPARE(summary_row(chart, "Out of spec"), "12 of 60 values (20 %) in all 12 runs");
     }
+  }
+
+  void cpkOfATrace_countsEachRunOnce() {
+    // The moving range is 1, so sigma is 1 / 1.128 however steady each run is.
+    for (const double noise : {0.01, 0.1}) {
+      const Chart chart = MeasuredLots({-noise, 0, noise}, "").plot({.spec_limits = {399, 401}});
+      QVERIFY(std::abs(chart.capability.value().within.actual.value() - 1.128 / 3) < 1e-3);
+      QCOMPARE(chart.capability->values.count, 30U);
+    }
+  }
+
+  void ppkFarBelowCpk_isStatedFirst() {
+    const Chart chart = MeasuredLots({-0.01, 0, 0.01}).plot({.spec_limits = {.upper = 401}});
+    QCOMPARE(summary_row(chart, "Capability"),
+             "Ppk is far below Cpk, so go by Ppk 0.66, not Cpk 29.54 (one-sided) in 10 baseline "
+             "runs");
   }
 
   void countWithoutReadings_isALowerBound() {

@@ -229,6 +229,39 @@ class TstChangeControl : public QObject {
     }
   }
 
+  void edition_survivesEveryEncoding_andNeedsLevel6() {
+    PlantModel model = line_with("cem");
+    model.edition = kLatestEdition;
+    QVERIFY(decode_model(encode_model(model)).value() == model);
+    const Command command = decode_command(encode_command(ChangeModel{model})).value();
+    QVERIFY(std::get<ChangeModel>(command).model == model);
+    QCOMPARE(level_of(command), 6U);
+    for (std::uint32_t level = 1; level <= kNewestLevel; ++level) {
+      const PlantBook plant = book_at(level, model);
+      QVERIFY(PlantBook::decode(plant.encode()).value().book() == plant.book());
+      QCOMPARE(check_model_supported(book_at(level, line_with("c")).book(), model).has_value(),
+               level >= 6);
+    }
+  }
+
+  void release3File_getsAWarning_untilItHasLaterKeys() {
+    const std::string limit = "queue_limits = [{ from = 1, to = 2, minutes = 30 }]";
+    const Command use = decode_command(encode_command(UseLevel{kNewestLevel, true})).value();
+    std::vector models(3, line_with("ce", limit));
+    models[1].edition = kLatestEdition;
+    models[2].reviews_quality_holds = true;
+    for (const PlantModel& model : models) {
+      PlantBook first = lot_after_first_step(model);
+      first.apply(use, 1000);
+      PlantBook plant = PlantBook::decode(first.encode()).value();
+      const Applied applied = plant.apply(ChangeModel{line_with("ce")}, 1000);
+      const bool is_strict = model != models[0];
+      QCOMPARE(applied.refused.has_value(), is_strict);
+      QCOMPARE(applied.edition_warning.contains("queue-time limit"), !is_strict);
+      QCOMPARE(plant.book().model == model, is_strict);
+    }
+  }
+
   void earlierRouteVersion_keepsItsLabels() {
     PlantBook plant = lot_after_first_step(line_with("cEm"));
     QVERIFY(!plant.apply(ChangeModel{line_with("cmem")}, 0).refused);

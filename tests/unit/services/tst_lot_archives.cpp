@@ -354,8 +354,8 @@ class TstLotArchives : public QObject {
         return run_sql(path_of(1), "SELECT count(*) FROM job_summaries") > 0;
       };
       // Indexing waits for the background sync, which takes real time.
-      if (level == 5) QTRY_VERIFY_WITH_TIMEOUT(is_indexed(), 60'000);
-      QCOMPARE(is_indexed(), level == 5);
+      if (level >= 5) QTRY_VERIFY_WITH_TIMEOUT(is_indexed(), 60'000);
+      QCOMPARE(is_indexed(), level >= 5);
       QCOMPARE(run_sql(path_of(1), "PRAGMA user_version"), 1);
     }
   }

@@ -233,7 +233,7 @@ class TstMeasurements : public QObject {
       QCOMPARE(hold_text(gauge.lot()), "thickness 406 nm in slot 3 is not within 395 to 405");
       QCOMPARE(gauge.lot().history.at(0).measured, std::optional(402.0));
       QCOMPARE(gauge.lot().history.at(0).values.wafers.size(), level >= 4 ? 3U : 0U);
-      QCOMPARE(gauge.lot().history.at(0).quantities.size(), level == 5 ? 1U : 0U);
+      QCOMPARE(gauge.lot().history.at(0).quantities.size(), level >= 5 ? 1U : 0U);
       QCOMPARE(scheduling::measurements_of(gauge.book(), gauge.order, gauge.result, 0).empty(),
                level < 4);
     }

@@ -482,7 +482,7 @@ class TstRecorder : public QObject {
           departed = entry.message("body").list("departed");
       }
       QCOMPARE(departed.size(), 1U);
-      QCOMPARE(departed.at(0).text("cause"), level == 5 ? "exited" : "");
+      QCOMPARE(departed.at(0).text("cause"), level >= 5 ? "exited" : "");
     }
   }
 

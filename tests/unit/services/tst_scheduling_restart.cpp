@@ -77,10 +77,10 @@ class TstSchedulingRestart : public QObject {
       const auto lot = hosts.run_client<scheduling::LotDetail>([](client::Process& process) {
         return scheduling::ask<scheduling::LotDetail>(process, {"L"});
       });
-      QCOMPARE(lot.value().holds.at(0).kind, level == 5 ? "user" : "out-of-spec");
-      QCOMPARE(lot->holds.at(1).origin, level == 5 ? "charts" : "user");
-      QCOMPARE(lot->hold.station, level == 5 ? "Me" : "");
-      QCOMPARE(lot->hold.recommended.arguments.at("hold"), level == 5 ? "2" : "1");
+      QCOMPARE(lot.value().holds.at(0).kind, level >= 5 ? "user" : "out-of-spec");
+      QCOMPARE(lot->holds.at(1).origin, level >= 5 ? "charts" : "user");
+      QCOMPARE(lot->hold.station, level >= 5 ? "Me" : "");
+      QCOMPARE(lot->hold.recommended.arguments.at("hold"), level >= 5 ? "2" : "1");
     }
   }
 

@@ -375,7 +375,8 @@ bool runs_on_tool(const Fab& fab, std::uint32_t step) {
 
 Result<LiveModel> to_live_model(const Fab& fab) {
   LiveModel live = LiveModelBuilder(fab).build();
-  live.model.reviews_quality_holds = true;  // As in every new plant file.
+  live.model.edition = kLatestEdition;
+  live.model.reviews_quality_holds = true;  // The edition's default.
   const std::vector<stations::ModelFault> faults = stations::faults_of(live.model);
   if (faults.empty()) return live;
   const stations::ModelFault& fault = faults.front();

@@ -190,12 +190,12 @@ std::string write_live_plant(const LiveModel& live, std::string_view name,
   const stations::PlantModel& model = live.model;
   std::string text = "# Written by `cohort plant convert`. All keys: docs/formats/config.md.\n";
   TomlTable plant;
-  plant.text("name", name).add("clock_factor", 60).add("sample_interval_ms", 1000);
+  plant.text("name", name).add("edition", model.edition);
+  plant.add("clock_factor", 60).add("sample_interval_ms", 1000);
   text += plant.text("data_directory", fmt::format("{}-data", name)).under("[plant]");
   text += format_sites_and_services() + format_stations(model);
   TomlTable fab;
-  fab.text("policy", policy).add("review_quality_holds", "true");
-  fab.add("pause_after_restore", "true");
+  fab.text("policy", policy);
   fab.list("products", model.products,
            [&](const auto& each) { return format_product(model, each); });
   fab.list("recipes", model.recipes, [&](const auto& each) { return format_recipe(model, each); });

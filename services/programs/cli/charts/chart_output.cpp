@@ -44,6 +44,7 @@ void add_capability(wire::Message& chart, const spc::Capability& capability) {
   const spc::IndividualValues& values = capability.values;
   detail("runs", capability.run_count), detail("values", values.count), detail("mean", values.mean);
   detail("within_sigma", values.within_sigma), detail("overall_sigma", values.overall_sigma);
+  detail.unless_default("cpk_overstated", capability.is_overstated());
   wire::FieldWriter io(chart);
   io("cp", capability.within.potential), io("cpk", capability.within.actual);
   io("pp", capability.overall.potential), io("ppk", capability.overall.actual);

@@ -245,6 +245,7 @@ task::Task<std::variant<Exit, client::Message>> send_command(Context context,
   if (context.dry_run) co_return co_await print_preview(context, std::move(request));
   auto reply = co_await services::commands::send(context.process(), request);
   if (!reply) co_return co_await report_refusal(context, std::move(request), reply.error(), true);
+  if (reply->has("warning")) context.printer->problem("warning: " + reply->text("warning"));
   if (!context.json) co_return std::move(*reply);
   context.line(reply->to_json());
   co_return Exit::kOk;

@@ -294,6 +294,12 @@ void add_compare_command(CLI::App& history, Invocation& invocation) {
                    "size of the baseline; the runs nearest in time are used (default 50)")
       ->type_name("N")
       ->check(CLI::Range(std::size_t{1}, sensors::kMaxBaselineRuns));
+  command
+      ->add_option("--min-limit", compare.min_limit,
+                   "narrowest limit of a mean (default 6); with 0, only the prediction interval "
+                   "applies")
+      ->type_name("SIGMAS")
+      ->check(CLI::Range(0.0, 100.0));
   command->add_flag("--ignore-reference", compare.ignores_reference,
                     "use the automatic baseline even if the recipe has a reference set");
   command

@@ -21,6 +21,7 @@
 #include "services/programs/cli/history/import_runs.h"
 #include "services/programs/cli/option_rules.h"
 #include "services/programs/cli/words.h"
+#include "stations/config/fab_file.h"
 
 namespace cohort::cli {
 
@@ -286,6 +287,21 @@ task::Task<Result<void>> check_legacy_limit(Context context, std::size_t sensor_
                                    sensors::limits::kMaxLegacySensors));
 }
 
+/// Prints the warnings. Advice does not fail --strict in a plant with a file of release 0.3.
+void print_import_warnings(const Context& context, const sensors::Remarks& remarks) {
+  for (const std::string& warning : remarks.warnings(false)) context.printer->warning(warning);
+  const std::vector<std::string> advice = remarks.advice();
+  if (advice.empty()) return;
+  const auto file = stations::read_fab_file(context.plant().path);
+  for (const std::string& text : advice) {
+    if (file && file->safety.is_release3_file) {
+      context.printer->problem("warning: " + text);
+    } else {
+      context.printer->warning(text);
+    }
+  }
+}
+
 task::Task<Exit> import_history(Context context, ImportOptions options) {
   const auto listed = co_await store_of(context).sensors();
   if (!listed) co_return failed(context, listed.error(), false);
@@ -306,7 +322,7 @@ task::Task<Exit> import_history(Context context, ImportOptions options) {
   if (!context.json) {
     for (const std::string& remark : file->remarks.notes()) context.line(harmless(remark));
   }
-  for (const std::string& warning : file->remarks.warnings()) context.printer->warning(warning);
+  print_import_warnings(context, file->remarks);
   if (const auto ok = context.printer->check_strict(); !ok) {
     context.printer->problem(ok.error().text);
     co_return Exit::kUsage;

@@ -84,6 +84,12 @@ std::size_t count_profile_sensors(const stations::FabFile& fab) {
   return count;
 }
 
+void print_edition_changes(const stations::FabFile& fab, Printer& printer) {
+  if (fab.safety.edition_changes.empty()) return;
+  printer.line(fmt::format("With edition = {} in [plant]:", kLatestEdition));
+  for (const std::string& change : fab.safety.edition_changes) printer.line("  - " + change);
+}
+
 Exit check(const std::filesystem::path& path, bool json, bool strict, Printer& printer) {
   std::string faults;
   services::gateways::Gateways gateways;
@@ -126,11 +132,13 @@ Exit check(const std::filesystem::path& path, bool json, bool strict, Printer& p
   if (json) {
     contents.set("warnings", warnings).set("retention", retention_json(retention));
     if (!certificates.empty()) contents.set("certificates", certificates);
+    wire::FieldWriter(contents).each("edition_changes", "message", fab->safety.edition_changes);
     printer.line(contents.to_json());
   } else {
     printer.line(fmt::format("{}: no errors; {}", path.string(), text_of(contents)));
     print_retention(retention, printer);
     print_certificates(certificates, printer);
+    print_edition_changes(*fab, printer);
   }
   return Exit::kOk;
 }
@@ -293,6 +301,7 @@ task::Task<Exit> apply(Context context, bool lifts_restrictions, ConfirmedDiffer
       context.process(), scheduling::kGroup, scheduling::kUpdateEntry, change->command,
       context.person());
   if (!answer) co_return failed(context, answer.error(), true);
+  if (answer->has("warning")) context.printer->problem("warning: " + answer->text("warning"));
   co_return show(context, with_differences(answer, *change), [&](const Message&) {
     context.line("plant file applied");
     context.line(format_change(*change, "Changes"));

@@ -53,8 +53,6 @@ address = "127.0.0.1"
 port = 7511
 
 [fab]
-review_quality_holds = true  # releasing a quality hold needs an engineer and a reason
-pause_after_restore = true   # after a restore, start no job until `cohort plant resume`
 # Lots enter at the first area and leave at the last. All times are plant time.
 layout.areas = ["In", "Bay", "Out"]
 layout.paths = [{ between = ["In", "Bay"], minutes = 3 }, { between = ["Bay", "Out"], minutes = 3 }]

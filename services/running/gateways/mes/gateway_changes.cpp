@@ -186,6 +186,7 @@ task::Task<HttpResponse> MesGateway::change_lot(Call call, commands::Request req
     for (const Message& job : done->list("may_start"))
       body.set("may_start_at", job.text("station"));
     if (done->has("notice")) body.set("notice", calendar_.with_dates(done->text("notice")));
+    if (done->has("warning")) body.set("warning", done->text("warning"));
     const bool is_new =
         command.target == Target::kProduct && !done->flag(dispatch::kAlreadyDoneField);
     co_return described(call.operation, is_new ? 201 : 200, body);

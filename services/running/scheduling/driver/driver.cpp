@@ -109,9 +109,9 @@ dispatch::PlantTime Driver::plant_now() const {
                        state_.book().book().now_ms, drives()});
 }
 
-void Driver::start() {
+void Driver::start(bool has_release3_file) {
   member_.process().scheduler().spawn(tick(shared_));
-  member_.process().scheduler().spawn(follow_level(shared_));
+  member_.process().scheduler().spawn(follow_level(shared_, has_release3_file));
   member_.process().scheduler().spawn(watch_orders(shared_));
   member_.process().scheduler().spawn(reconcile_tools(context_));
   notices_.start();
@@ -238,15 +238,22 @@ task::Task<void> Driver::tick(std::shared_ptr<Shared> shared) {
   }
 }
 
-task::Task<void> Driver::follow_level(std::shared_ptr<Shared> shared) {
+task::Task<void> Driver::follow_level(std::shared_ptr<Shared> shared, bool has_release3_file) {
   client::Process& process = member_.process();
-  while (!shared->stopped && !process.closed() && state_.book().book().level < kNewestLevel) {
+  const auto update_at = [this, has_release3_file](std::uint32_t level) {
+    const dispatch::Book& book = state_.book().book();
+    const dispatch::UseLevel use{level,
+                                 has_release3_file && FeatureSet(level).has(feature::kEditions)};
+    const bool is_new = level > book.level ||
+                        (level == book.level && use.has_release3_file != book.has_release3_file);
+    return is_new ? std::optional(use) : std::nullopt;
+  };
+  while (!shared->stopped && !process.closed() && update_at(kNewestLevel)) {
     if (drives()) {
       const std::uint32_t known = co_await tools::plant_level(process);
       if (shared->stopped) co_return;
-      const std::uint32_t level = std::min(known, kNewestLevel);
-      if (level > state_.book().book().level) {
-        dispatch::Command use = dispatch::UseLevel{level};
+      if (const auto update = update_at(std::min(known, kNewestLevel))) {
+        dispatch::Command use = *update;
         static_cast<void>(co_await hand_in(std::move(use)));
         if (shared->stopped) co_return;
       }

@@ -35,8 +35,8 @@ class Driver {
   Driver(const Driver&) = delete;
   Driver& operator=(const Driver&) = delete;
 
-  /// Begins to let the time pass.
-  void start();
+  /// Begins to let the time pass. `has_release3_file` describes this site's plant file.
+  void start(bool has_release3_file);
   /// The book or the view has changed: sends what is not under way yet.
   void look();
   /// Acts on the changes of a command. Must be called after every command.
@@ -71,8 +71,9 @@ class Driver {
   const dispatch::Order* find_station_order(std::uint64_t number) const;
   bool is_known(const std::string& station, const std::string& obstacle) const;
   task::Task<void> tick(std::shared_ptr<Shared> shared);
-  /// Until the book is kept by the newest level: looks whether all hosts know it.
-  task::Task<void> follow_level(std::shared_ptr<Shared> shared);
+  /// Raises the book's level with the plant's, and updates Book::has_release3_file. Ends when both
+  /// are current.
+  task::Task<void> follow_level(std::shared_ptr<Shared> shared, bool has_release3_file);
   task::Task<void> carry_out(std::shared_ptr<Shared> shared, std::uint64_t order);
   task::Task<bool> attempt(std::uint64_t order);
   /// Copies a job's values and run to the sensor history, unless its track-outs will.

@@ -67,6 +67,7 @@ client::Message SchedulingService::apply_plant_file(const dispatch::Command& com
                                                     dispatch::PlantTime at_ms) {
   const wire::Values before = values_of(state_.book().book(), command);
   client::Message answer = execute(command, at_ms, true);
+  if (answer.has("warning")) member_.log("the plant file was applied; " + answer.text("warning"));
   const dispatch::Book& book = state_.book().book();
   const bool is_audited = options_.member.closed && book.rules().has(feature::kChangeControl);
   if (!is_audited || !answer.flag("ok")) return answer;

@@ -166,7 +166,7 @@ task::Task<Result<void>> SchedulingService::start() {
   changes_.attach(*joined);
   journal_.start(*joined);
   member_.process().scheduler().spawn(maintain_restart_info());
-  driver_.start();
+  driver_.start(options_.has_release3_file);
   if (state_.is_open()) {
     stored_.reset();
     archive_.enqueue(state_.take_archived());

@@ -61,6 +61,7 @@ class SchedulingService {
     /// Identifies the last restore of this site's data. Zero if it was never restored.
     std::int64_t restore_id = 0;
     bool pauses_after_restore = false;  ///< The plant-file key fab.pause_after_restore.
+    bool has_release3_file = false;     ///< See dispatch::Book::has_release3_file.
   };
   /// Requires: before process.connect(); process, store, archive and bodies outlive the service.
   /// Without an archive the book keeps every lot. The store holds the log below level 4.

@@ -1,0 +1,47 @@
+/// Editions. A plant file opts into stricter rules with the key plant.edition, so that a new rule
+/// never breaks an existing plant (docs/guide/editions.md). Not part of the stable interface.
+#pragma once
+
+#include <cstdint>
+
+#include "platform/base/levels.h"
+
+namespace cohort {
+
+/// The edition of a plant file without the key.
+inline constexpr std::uint16_t kNoEdition = 0;
+/// The edition of new plant files. It can gain rules until it is released.
+inline constexpr std::uint16_t kLatestEdition = 2027;
+
+/// A refusal or default that plants of earlier editions do not have.
+struct StrictRule {
+  std::uint16_t edition;  ///< First edition that has the rule.
+
+  constexpr bool is_in(std::uint16_t plant_edition) const { return plant_edition >= edition; }
+};
+
+namespace strict {
+
+/// A change that lifts a restriction or bypasses a rework route needs an explicit option.
+inline constexpr StrictRule kConfirmedLifting{2027};
+/// The key fab.review_quality_holds is true by default.
+inline constexpr StrictRule kQualityHoldReview{2027};
+/// The key fab.pause_after_restore is true by default.
+inline constexpr StrictRule kPauseAfterRestore{2027};
+
+}  // namespace strict
+
+/// The features of a level, and the strict rules of an edition.
+class RuleSet : public FeatureSet {
+ public:
+  constexpr RuleSet(std::int64_t level, std::uint16_t edition)
+      : FeatureSet(level), edition_(edition) {}
+
+  using FeatureSet::has;
+  constexpr bool has(StrictRule rule) const { return rule.is_in(edition_); }
+
+ private:
+  std::uint16_t edition_;
+};
+
+}  // namespace cohort

@@ -1,0 +1,29 @@
+#include "services/plant_book/rules/strict_rules.h"
+
+#include <fmt/format.h>
+
+#include "platform/base/feature_table.h"
+
+namespace cohort::services::dispatch {
+
+void warn_about_edition(Change& change, StrictRule rule, const Result<void>& check) {
+  const RuleSet rules = change.book.rules();
+  if (check || rules.has(rule) || !rules.has(feature::kEditions)) return;
+  std::string& warning = change.applied.edition_warning;
+  warning +=
+      warning.empty() ? fmt::format("plant.edition = {} would refuse this: ", rule.edition) : "; ";
+  warning += check.error().text;
+}
+
+Result<void> enforce_lifting_check(Change& change, Result<void> check) {
+  const Book& book = change.book;
+  // The model may have gained keys of release 0.4 since the file was read at startup.
+  if (check || book.rules().has(strict::kConfirmedLifting) || !book.has_release3_file ||
+      stations::has_level5_fields(book.model)) {
+    return check;
+  }
+  warn_about_edition(change, strict::kConfirmedLifting, check);
+  return {};
+}
+
+}  // namespace cohort::services::dispatch
