@@ -151,11 +151,16 @@ def notes_for_0_4(plant: Plant, profiles: Profiles) -> Iterator[str]:
     if "retention" in plant.table:
         yield "Remove the [retention] tables until every host is upgraded, because the old release rejects them."
     yield from history_notes_for_0_4(plant)
+
+
+def notes_for_0_5(plant: Plant, _profiles: Profiles) -> Iterator[str]:
+    if "edition" in plant.table["plant"]:
+        yield "Remove plant.edition until every host is upgraded, because the old release rejects it."
     yield "Once the last host runs the new release, the plant cannot return to the old one. Take a backup first."
 
 
 #: The notes for hosts that are older than each version.
-NOTES: dict[Version, Callable[[Plant, Profiles], Iterator[str]]] = {(0, 3): notes_for_0_3, (0, 4): notes_for_0_4}
+NOTES: dict[Version, Callable[[Plant, Profiles], Iterator[str]]] = {(0, 3): notes_for_0_3, (0, 4): notes_for_0_4, (0, 5): notes_for_0_5}
 
 
 def report_upgrade_notes(plant: Plant) -> None:

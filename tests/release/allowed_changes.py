@@ -5,7 +5,8 @@ import tomllib
 from compare import ANY, shape
 
 COMMON_KEYS = {"release", "question", "field", "kind", "reason"}
-KEYS_BY_KIND = {"text": COMMON_KEYS, "storage": COMMON_KEYS, "corrected": COMMON_KEYS | {"was", "now"}}
+KEYS_BY_KIND = {"text": COMMON_KEYS, "storage": COMMON_KEYS, "corrected": COMMON_KEYS | {"was", "now"},
+                "default": COMMON_KEYS | {"was", "now", "option"}}
 
 
 def parse_exceptions(text, releases):
@@ -45,5 +46,7 @@ def expected_answers(recorded, release, exceptions):
                    for question, answer in recorded.items()}
         if amended == recorded:
             raise ValueError(f"exception {number} matches no recorded answer: correct it or remove it")
+        if "option" in exception:
+            amended |= {f"{question} {exception['option']}": answer for question, answer in recorded.items() if answer != amended[question]}
         recorded = amended
     return recorded

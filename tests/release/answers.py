@@ -42,7 +42,8 @@ def questions(moments):
     yield from (["shift", *span], ["charts", "list"], ["charts", "show", "pressure"], ["charts", "show", "thickness"])
     yield from (["history", "runs", "--station", "Etcher"], ["history", "runs", "--station", "FUR1"], ["history", "runs", "--lot", "G-split"],
                 ["history", "runs", "--run", "R2*", "--statistics"], ["history", "runs", "--lot", "B-hot", "--statistics"],
-                ["history", "compare", "--run", "R21"], ["history", "events", "--sensor", "GAU1.measured_film", *span],
+                ["history", "compare", "--run", "R21"], ["history", "compare", "--run", "R21", "--min-limit", "0"],
+                ["history", "events", "--sensor", "GAU1.measured_film", *span],
                 ["history", "interval", "GAU1.measured_film", *span])
 
 

@@ -47,8 +47,10 @@ class InfluxSink(ThreadingHTTPServer):
 
 
 class HistoryChecks:
-    def __init__(self, plant: BayPlant, has_runs: bool) -> None:
+    def __init__(self, plant: BayPlant, release: str) -> None:
         self.plant = plant
+        self.converts_store = release in ("0.1", "0.2", "0.3")
+        has_runs = release not in ("0.1", "0.2")
         self.start = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() - 600))
         self.seen: dict[str, Rows] = {kind: set() for kind in FIELDS if has_runs or kind != "runs"}
 
@@ -81,7 +83,7 @@ class HistoryChecks:
 
     def check_rollback_is_possible(self) -> None:
         for site in self.plant.sites:
-            if not os.path.exists(self.plant.site_path(site, "sensors", "sensors.db")):
+            if self.converts_store and not os.path.exists(self.plant.site_path(site, "sensors", "sensors.db")):
                 raise Failure(f"site {site} has deleted its old sensor store, although a site still runs the old release")
 
     def wait_until_old_stores_are_deleted(self) -> None:
