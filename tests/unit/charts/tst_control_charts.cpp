@@ -46,11 +46,12 @@ Chart chart_of(const RunSeries& series, const ChartSpec& spec = kIndividuals) {
 }
 
 /// Returns the violated rules of each value, with a dot for none.
-std::string violations_of(const std::vector<double>& sigmas, int side, RuleSet rules = kAllRules) {
+std::string violations_of(const std::vector<double>& sigmas, int side,
+                          sensors::spc::RuleSet rules = kAllRules) {
   RuleChecker checker;
   std::string text;
   for (const double value : sigmas) {
-    const RuleSet violated = checker.add({10, 0.1}, {10 + 0.1 * side * value}, rules);
+    const sensors::spc::RuleSet violated = checker.add({10, 0.1}, {10 + 0.1 * side * value}, rules);
     text += violated == 0 ? "." : format_rules(violated);
   }
   return text;

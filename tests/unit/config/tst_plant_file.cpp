@@ -172,7 +172,8 @@ void TstPlantFile::fault_names_line_key_and_remedy_data() {
   row("no TOML", "[plant\n", "/p/plant.toml:1: ");
   row("unknown key", with("clock_factor = 60", "clock_factor = 60\nspeed = 2"),
       "/p/plant.toml:4: key 'plant.speed': is unknown; allowed: clock_factor, data_directory, "
-      "histories, id, lot_retention_years, max_disk_mb, name, operators, sample_interval_ms, "
+      "edition, histories, id, lot_retention_years, max_disk_mb, name, operators, "
+      "sample_interval_ms, "
       "time_zone, tls, "
       "tls_directory");
   add_retention_faults();
