@@ -11,7 +11,7 @@ PACKAGE_LIST = Path(__file__).resolve().parents[2] / "cmake/Package.cmake"
 NON_PATHS = set("""
     ADDRESS ALARM AREA BOTTLE CARRIER CHANGE COLUMN DAYS FACTOR FLOAT FUNCTION GROUP HOURS ID INT KIND LENGTH LEVEL LINK LOT MESSAGE
     MINUTES N NAME NUMBER OFFSET OUTCOME PART PATTERN PORT PRODUCT RATE RECIPE RETICLE ROLES RULE SECONDS SEED SENSOR SETTING SINK SITE SLOT STATE
-    CHART DATE DEVICE MORE_LOTS LABEL NOTE PLAN RUN STATION TEXT TIME TIMER TRANSACTION UINT USER VALUE VEHICLE WEEKS WORD ZONE
+    CHART DATE DEVICE MORE_LOTS LABEL NOTE PLAN RUN SIGMAS STATION TEXT TIME TIMER TRANSACTION UINT USER VALUE VEHICLE WEEKS WORD ZONE
     --address --commit --lot --lots --mutant --name --only --policy --property --quantity --reason --second --seeds --seen --sensor
     --by --state --station --unit --label --baseline-label --exclude --first-run --last-run --run
     EDIT --comment --copy --instructions --mask --material --measure --op --pass --port --recipe --slots --step --switched --value --wafer-id
