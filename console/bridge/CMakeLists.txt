@@ -12,6 +12,6 @@ cohort_add_library(console_bridge
     recording/recorded_source.cpp recording/recording_file.cpp
     timeline/event_block.cpp timeline/event_block_decoding.cpp timeline/large_blocks.h timeline/lot_pages.cpp timeline/lot_pages.h
     timeline/spill_file.cpp timeline/timeline.cpp
-    CUT history/operate_query.cpp history/operate_query.h history/batch_answers.cpp
+    CUT history/batch_answers.cpp
   DEPS base config wire task client client_adapters tools sensors sensors_client sensors_sqlite stations stations_config services_protocols dispatch planning playback shift retention_client run_review lot_lineage gate charts_client catalog commands console_models
   EXTERNAL Qt6::Core fmt::fmt)

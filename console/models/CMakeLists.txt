@@ -13,7 +13,7 @@ cohort_add_library(console_models
     operations/command_draft.cpp
     operations/form_fields.cpp
     operations/command_text.cpp
-    common/markup.cpp
+    common/markup.cpp common/replies.h
     feed/earlier_fold.cpp
     history/event_lanes.cpp
     state/fab_info.cpp
@@ -94,6 +94,6 @@ cohort_add_library(console_models
     CUT shell/area_filter.cpp equipment/family_rows.cpp equipment/tool_rows.cpp incidents/annunciator.cpp news/latest_news.cpp
     CUT operate/operate_commands.cpp operate/operate_scans.cpp operate/operate_session.cpp operate/operate_text.cpp operate/step_entries.cpp operate/tool_queue_rows.cpp operate/value_sheet.cpp
     CUT disposition/disposition.cpp lots/wafer_history.cpp operations/command_batch.cpp operations/lot_batches.cpp
-  DEPS base calendar catalog table_files
+  DEPS base calendar catalog replies table_files
   EXTERNAL Qt6::Core)
 target_link_libraries(cohort_console_models PUBLIC cohort_console_options)

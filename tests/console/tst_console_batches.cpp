@@ -9,12 +9,16 @@
 #include "console/lots_fixture.h"
 #include "console/models/disposition/disposition.h"
 #include "console/models/lots/lot_tables.h"
+#include "console/models/lots/route_progress.h"
 #include "console/models/lots/wafer_history.h"
+#include "console/models/operate/value_sheet.h"
 #include "console/models/operations/lot_batches.h"
 #include "console/pages/commands/batch_dialog.h"
 #include "console/pages/common/data_table.h"
 #include "console/pages/common/slot_map.h"
 #include "console/window_fixture.h"
+#include "stations/model/step_spec.h"
+#include "stations/wafer_outcome.h"
 
 using namespace cohort::console;
 using namespace cohort::console::fixture;
@@ -29,12 +33,12 @@ PlantStatePtr gaugePlant(const QList<Lot>& lots) {
   return fold(events);
 }
 
-LotStepDone stepRecord(int step, const char* station, const char* recipe, qint64 endMs) {
-  LotStepDone record;
+scheduling::StepRow stepRecord(int step, const char* station, const char* recipe, qint64 endMs) {
+  scheduling::StepRow record;
   record.step = step;
   record.station = station;
-  record.recipe = recipe;
-  record.endMs = record.endUtcMs = record.job = endMs;
+  record.details.recipe = recipe;
+  record.completed_ms = record.completed_utc_ms = record.order = endMs;
   return record;
 }
 
@@ -42,8 +46,9 @@ LotStepDone stepRecord(int step, const char* station, const char* recipe, qint64
 LotDetails measuredLot(const char* name, qint64 endMs) {
   LotDetails details;
   details.lot = name;
-  details.seen = "held at S3";
-  details.done = {stepRecord(1, "ETC2", "etch", endMs - 1), stepRecord(2, "TRK1", "cd", endMs)};
+  details.state = "held";
+  details.step = 3;
+  details.history = {stepRecord(1, "ETC2", "etch", endMs - 1), stepRecord(2, "TRK1", "cd", endMs)};
   return details;
 }
 
@@ -76,7 +81,7 @@ QStringList commandLines(const BatchItem& item) {
 BatchItem planOne(const PlantStatePtr& state, const LotDetails& details, Disposition disposition) {
   RunReview review = reviewRun(driftingChart(), "2").value_or(RunReview());
   review.details = {details};
-  return dispositionBatch(state, review, disposition, {details.lot}).plan({}).first();
+  return dispositionBatch(state, review, disposition, {details.name()}).plan({}).first();
 }
 
 void report(PlantState& state, const BatchRun::Outgoing& command, CommandPhase phase) {
@@ -223,13 +228,13 @@ class TstConsoleBatches : public QObject {
   void useAsIs_releasesOnlyTheHoldsOfThatMeasurement() {
     const PlantStatePtr state = gaugePlant({lot("A-2", 9)});
     LotDetails details = measuredLot("A-2", 20);
-    details.holds = {{1, "drift", 0, "chart", "TRK1"},
+    details.holds = {{1, "drift", 0, "chart", {}, "TRK1"},
                      {2, "scratch", 0, "user", {}},
-                     {3, "flow", 0, "chart", "ETC2"}};
+                     {3, "flow", 0, "chart", {}, "ETC2"}};
     const BatchItem item = planOne(state, details, Disposition::kUseAsIs);
     QCOMPARE(commandLines(item), QStringList("cohort lots release-hold A-2 --hold 1 --reason R"));
     QVERIFY(item.remark.contains("hold 2 remains") && item.steps.first().seen == "held at S3");
-    details.done += stepRecord(2, "TRK1", "cd", 99);
+    details.history.push_back(stepRecord(2, "TRK1", "cd", 99));
     QCOMPARE(planOne(state, details, Disposition::kUseAsIs).steps.first().action,
              CommandAction::kCommentLot);
   }
@@ -242,7 +247,7 @@ class TstConsoleBatches : public QObject {
     const PlantStatePtr withoutGauge = fold(plantWith({lot("A-2", 9)}));
     QVERIFY(planOne(withoutGauge, details, Disposition::kRemeasure)
                 .refusal.contains("not a metrology"));
-    details.done += stepRecord(3, "ETC1", "etch", 30);
+    details.history.push_back(stepRecord(3, "ETC1", "etch", 30));
     QVERIFY(planOne(state, details, Disposition::kRemeasure).refusal.contains("has run S3"));
   }
 
@@ -262,9 +267,10 @@ class TstConsoleBatches : public QObject {
   void history_ordersStepsAndNotes_andFollowsMergedWafers() {
     const PlantStatePtr state = fold(plantWith({}));
     LotDetails details = measuredLot("A-1", 20);
-    details.notes = {{"comment", 2, 19, 0, "anna", 0, "before", {}, {}, 1},
-                     {"comment", 3, 20, 0, "anna", 0, "after", {}, {}, 2}};
-    details.groups = {{{"B.01"}, {"B"}, {stepRecord(1, "ETC1", "etch", 5)}}};
+    details.notes = {
+        {.kind = "comment", .history_size = 1, .step = 2, .at_ms = 19, .text = "before"},
+        {.kind = "comment", .history_size = 2, .step = 3, .at_ms = 20, .text = "after"}};
+    details.wafer_groups = {{{"B.01"}, {"B"}, {stepRecord(1, "ETC1", "etch", 5)}}};
     const auto entries = [&](const QStringList& wafers) {
       QStringList texts;
       for (const TableRow& row :
@@ -280,18 +286,41 @@ class TstConsoleBatches : public QObject {
     QCOMPARE(entries({"B.01"}), QStringList("S1 etch on ETC1"));
   }
 
+  void notes_ofMergedWafers_areListedOnce_beforeTheLotsOwn() {
+    const scheduling::NoteRow shared{.kind = "comment", .history_size = 1, .text = "shared"};
+    LotDetails details = measuredLot("A-1", 20);
+    details.notes = {shared};
+    details.wafer_groups = {
+        {{"B.01"}, {"B"}, {}, false, {shared, {.kind = "comment", .text = "old"}}}};
+    details.wafer_groups.front().notes.front().history_size = 0;
+    QStringList texts;
+    for (const ListedNote& note : listNotes(details)) texts += noteText(note);
+    QCOMPARE(texts, QStringList({"Comment (wafers from B): old", "Comment: shared"}));
+  }
+
+  void values_listAbnormalOutcomes_andVerdicts_asTheServiceNamesThem() {
+    scheduling::StepRow step;
+    step.wafer_outcomes = {
+        {"W1", 1, std::string(to_string(cohort::stations::WaferOutcome::kProcessed))},
+        {"W2", 2, "aborted"}};
+    const QList<TableRow> rows = waferValueRows(step, {});
+    QCOMPARE(rows.size(), 1);
+    QCOMPARE(rows.first().cells.at(1).text, "W2");
+    QVERIFY(isPassFail({.unit = std::string(cohort::stations::kPassFailUnit)}));
+  }
+
   void omittedValues_areFetchedForTheSelectedStep() {
     Bench bench;
     bench.window.apply(plantWith({lot("A-1", 9)}));
     bench.window.goTo("lots", "A-1");
     named<QTabBar>(bench.window, "Route or history")->setCurrentIndex(1);
     LotDetails details = measuredLot("A-1", 20);
-    details.done.last().isAbridged = true;
+    details.history.back().details_omitted = true;
     emit bench.source.answered({bench.source.questions.last().number, {}, details});
     QVERIFY(named<DataTable>(bench.window, "Wafer history")->selectId("step 1"));
     QCOMPARE(std::get<LotDetailsQuery>(bench.source.questions.last().body).job, 20);
-    details.done.last().quantities = {
-        {"cd", "nm", 9.0, 8.0, 10.0, 2, 1, {{"W1", 1, 0, 7}, {"W2", 2, 0, 9}}}};
+    details.history.back().quantities = {
+        {.name = "cd", .low = 8.0, .high = 10.0, .values = {{"W1", 1, 7}, {"W2", 2, 9}}}};
     emit bench.source.answered({bench.source.questions.last().number, {}, details});
     const SortedIndexModel& values = *named<DataTable>(bench.window, "Values of the step")->rows();
     QCOMPARE(values.rowCount(), 2);
@@ -305,7 +334,7 @@ class TstConsoleBatches : public QObject {
     for (const char* slot : {"Slot 1", "Slot 2", "Slot 3", "Slot 4"})
       named<QAbstractButton>(map, slot)->click();
     QCOMPARE(map.pickedSlots(), QList<int>({1, 2, 3}));
-    map.setWafers({{1, "W1"}, {2, "X7"}}, {{"W3", 3, "broken"}});
+    map.setWafers({{1, "W1"}, {2, "X7"}}, {{"W3", 3, 0, 0, 0, "broken"}});
     QCOMPARE(map.pickedWafers(), QStringList("W1"));
   }
 

@@ -108,9 +108,9 @@ struct CommandBench : Bench {
         emit source.answered({question.number, {}, ObjectList{{{text("41"), text("41: listed")}}}});
       } else if (const auto* query = std::get_if<LotDetailsQuery>(&question.body)) {
         LotDetails details;
-        details.lot = query->lot;
-        details.holds = {{4, text("scratch")}, {5, text("particles")}};
-        for (int slot = 1; slot <= 10; ++slot) details.wafers.append({slot, text("W")});
+        details.lot = query->lot.toStdString();
+        details.holds = {{4, "scratch"}, {5, "particles"}};
+        for (int slot = 1; slot <= 10; ++slot) details.wafer_slots.push_back({slot, "W"});
         emit source.answered({question.number, {}, details});
       }
     }

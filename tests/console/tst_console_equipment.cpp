@@ -150,9 +150,9 @@ class TstConsoleEquipment : public QObject {
     QCOMPARE(bench.window.currentScreen(), u"equipment"_s);
     QVERIFY(bench.table(u"Queued lots"_s).isVisible());
     QCOMPARE(std::get<OperateQuery>(bench.source.questions.last().body).station, u"ETC1"_s);
-    OperateData data;
-    data.station.name = u"ETC1"_s;
-    for (const QString& name : {u"B-7"_s, u"A-1"_s}) data.station.queue.emplace_back().name = name;
+    scheduling::OperateView data;
+    data.station.emplace().station = "ETC1";
+    for (const char* name : {"B-7", "A-1"}) data.station->queue.emplace_back().lot = name;
     bench.answer(data);
     QVERIFY(bench.row(u"Queued lots"_s, 0).startsWith(u"1|B-7|"));
     QVERIFY(bench.row(u"Queued lots"_s, 1).startsWith(u"–|A-1|"));
@@ -237,10 +237,11 @@ class TstConsoleEquipment : public QObject {
   void tabs_listTheUrgentRowFirst_andActOnTheSelectedRow() {
     EquipmentBench bench;
     ToolDetails tool;
-    tool.pmPlans = {{u"filters"_s, 7 * kDayMs, 0, kPlantNowMs + kHourMs},
-                    {u"cup"_s, 0, 500, {}, -3, {}, true}};
-    tool.qualifications = {{u"coat-1"_s, true}, {u"coat-2"_s, false, kHourMs, u"<b>streaks"_s}};
-    tool.bottles = {{u"B1"_s, u"AZ"_s, {}, 900}, {u"B2"_s, u"AZ"_s, u"TRK1"_s, 40, {}, kHourMs}};
+    tool.station.pm = {{"filters", 7 * kDayMs, kPlantNowMs + kHourMs, {}, {}, {}},
+                       {"cup", {}, {}, 500, -3, {}, true}};
+    tool.station.qualifications = {{"coat-1", true, {}, {}},
+                                   {"coat-2", false, kHourMs, "<b>streaks"}};
+    tool.materials.bottles = {{"B1", "AZ", {}, 900, {}, {}}, {"B2", "AZ", "TRK1", 40, {}, kHourMs}};
     bench.clickTab(1);
     bench.answer(tool);
     QCOMPARE(bench.row(u"PM plans"_s, 0), u"cup|due now|500 wafers|required"_s);
@@ -265,7 +266,8 @@ class TstConsoleEquipment : public QObject {
 
   void tabs_neverShowAnotherToolsOrOutdatedRows() {
     EquipmentBench bench;
-    const ToolDetails tool{.qualifications = {{u"coat-1"_s, true}}};
+    ToolDetails tool;
+    tool.station.qualifications = {{"coat-1", true, {}, {}}};
     bench.clickTab(2);
     const quint64 forTrack = bench.source.questions.last().number;
     bench.clickRow(u"Tools"_s, u"ETC1"_s);

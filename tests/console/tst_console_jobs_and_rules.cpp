@@ -253,9 +253,11 @@ class TstConsoleJobsAndRules : public QObject {
     PlantState state = *fold(plantWith({}));
     state.plant.fab = fabInfoFrom(model);
     LotDetails details;
-    details.lot = QStringLiteral("A-1");
-    details.done = {{1, 0, {}, kHourMs, kHourMs, false, {}, QStringLiteral("not sampled")}};
-    details.dedications = {{2, QStringLiteral("ETC2")}};
+    details.lot = "A-1";
+    scheduling::StepRow& skipped = details.history.emplace_back();
+    skipped.step = 1;
+    skipped.skip_reason = "not sampled";
+    details.dedications = {{2, "ETC2"}};
     Lot shown = lot("A-1", 9);
     shown.steps = int(routeOf(state.plant.fab, shown.product)->steps.size());
     const QList<StepProgress> steps = routeProgress(state, shown, details).first(4);

@@ -184,19 +184,19 @@ class TstConsoleLots : public QObject {
   }
 
   void completedSteps_areDescribedFromTheirRecords() {
-    LotStepDone done{1, 0, QStringLiteral("MET1"), 1, 2, false, 9.5};
-    done.recipe = QStringLiteral("old-cd");
-    done.operation = QStringLiteral("1090");
-    done.materials = {QStringLiteral("PR-1")};
-    done.quantities = {{QStringLiteral("cd"), QStringLiteral("nm"), 9.5, 9.0, 10.0, 49, 2}};
     LotDetails details;
-    details.lot = QStringLiteral("A-1");
-    details.done = {done};
+    details.lot = "A-1";
+    scheduling::StepRow& done = details.history.emplace_back();
+    done.step = 1;
+    done.station = "MET1";
+    done.measured = 9.5;
+    done.details = {.operation = "1090", .recipe = "old-cd", .materials = {{"bottle", "PR-1"}}};
+    done.quantities = {{"cd", "nm", 9.0, 10.0, 49, 9.5, 8.0, 9.9, 2}};
     const StepProgress step = routeProgress(PlantState(), lot("A-1", 2), details).first();
     QCOMPARE(stepTitle(step), u"S1 old-cd (1090)");
     QCOMPARE(step.remark, u"cd 9.5 nm, 2 of 49 values outside 9 to 10, PR-1");
-    const LotNote waiver{QStringLiteral("waiver"),     2, 0, 0, {}, 3, QStringLiteral("50 %1"),
-                         QStringLiteral("gauge drift")};
+    const ListedNote waiver{
+        {.kind = "waiver", .hold = 3, .text = "50 %1", .reason = "gauge drift"}};
     QCOMPARE(noteText(waiver), u"Hold 3 waived: 50 %1; reason: gauge drift");
   }
 

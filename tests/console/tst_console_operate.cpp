@@ -21,20 +21,23 @@ QString u(const char* text) {
   return QString::fromUtf8(text);
 }
 
-PlannedValue thickness(int wafers, int sites) {
-  return {u("t"), u("nm"), false, std::nullopt, 11.0, std::nullopt, wafers, sites};
+scheduling::PlannedValueRow thickness(int wafers, int sites) {
+  return {"t", "nm", std::nullopt, 11.0, std::nullopt, wafers, sites};
 }
 
 /// A terminal at which the tool T and the lot L have been scanned. The plant knows the tools T...,
 /// the lots L... and 265101, the masks M..., and the batch R-1 of resist.
 struct Terminal : Bench {
   Terminal() {
-    data.station.name = u("T");
-    data.station.isManual = data.station.needsTrackIn = true;
-    lot.name = u("L");
-    lot.position = {3, 1, u("30"), u("OX")};
-    lot.canTrackIn = true;
-    lot.waferSlots = {{4, u("W4")}};
+    data.station.emplace().station = "T";
+    data.station->is_manual = data.station->needs_track_in = true;
+    lot.lot = "L";
+    lot.step = 3;
+    lot.pass = 1;
+    lot.operation = "30";
+    lot.recipe = "OX";
+    lot.can_track_in = true;
+    lot.wafer_slots = {{4, "W4"}};
     hands.arrive();
     hands.enter("T");
     hands.enter("L");
@@ -45,15 +48,17 @@ struct Terminal : Bench {
     while (!source.questions.isEmpty()) {
       const HistoryQuestion question = source.questions.takeFirst();
       if (const auto* const scan = std::get_if<ScanQuery>(&question.body)) {
-        ScanResult result;
-        if (scan->text.startsWith(u'T')) result.station = scan->text;
-        if (scan->text.startsWith(u'L') || scan->text == u"265101") result.lot = scan->text;
-        result.isMask = scan->text.startsWith(u'M');
-        if (scan->text == u"R-1") result.materials = {u("resist")};
+        scheduling::ScanMatch result;
+        if (scan->text.startsWith(u'T')) result.station = scan->text.toStdString();
+        if (scan->text.startsWith(u'L') || scan->text == u"265101")
+          result.lot = scan->text.toStdString();
+        result.is_mask = scan->text.startsWith(u'M');
+        if (scan->text == u"R-1") result.materials = {"resist"};
         emit source.answered({question.number, {}, result});
       } else if (const auto* const query = std::get_if<OperateQuery>(&question.body)) {
         data.lots.clear();
-        for (const QString& name : query->lots) data.lots.emplace_back(lot).name = name;
+        for (const QString& name : query->lots)
+          data.lots.emplace_back(lot).lot = name.toStdString();
         emit source.answered({question.number, {}, data});
       }
     }
@@ -98,17 +103,20 @@ struct Terminal : Bench {
     answerAll();
   }
   void setLinked(bool isLinked) { window.apply({{++now, LinkChange{isLinked, 1, {}}}}); }
+  scheduling::RunningLot runningJob() const {
+    return {lot.lot, "T", lot.step, lot.pass, lot.operation, lot.recipe, {}};
+  }
   void putInProcess() {
-    lot.canTrackIn = false;
-    lot.canTrackOut = true;
-    lot.job = JobEntry{lot.name, u("T"), lot.position, {}};
+    lot.can_track_in = false;
+    lot.next_step.awaits_track_out = true;
+    lot.job = runningJob();
     pass(1'000);
     pass(ClickGuard::kSettleMs);
   }
 
   OperatorHands hands{window};
-  OperateData data;
-  OperateLot lot;
+  scheduling::OperateView data;
+  scheduling::LotStep lot;
 };
 
 }  // namespace
@@ -215,7 +223,7 @@ class TstConsoleOperate : public QObject {
   void typedValues_surviveRefusalsAndOutages_butNotAnotherPass() {
     Terminal terminal;
     const char* const cell = "t, slot 4, site 1";
-    terminal.lot.values = {thickness(1, 1)};
+    terminal.lot.next_step.values = {thickness(1, 1)};
     terminal.putInProcess();
     terminal.hands.tap<QLineEdit>(cell);
     terminal.hands.enter("9,5");
@@ -228,19 +236,19 @@ class TstConsoleOperate : public QObject {
     terminal.hands.enter("L");
     terminal.pass(1'000);
     QCOMPARE(terminal.hands.textOf(cell), u("9,5"));
-    ++terminal.lot.position.pass;
+    ++terminal.lot.pass;
     terminal.pass(1'000);
     QCOMPARE(terminal.hands.textOf(cell), QString());
   }
 
   void scanAfterACommand_startsANewSelection() {
     Terminal terminal;
-    terminal.lot.maxBatchLots = 2;
+    terminal.lot.max_batch_lots = 2;
     terminal.putInProcess();
     terminal.hands.tap("Track out");
     terminal.lot.job.reset();
-    terminal.lot.canTrackOut = false;
-    terminal.lot.canTrackIn = true;
+    terminal.lot.next_step.awaits_track_out = false;
+    terminal.lot.can_track_in = true;
     terminal.reply(CommandPhase::kReported);
     terminal.hands.enter("L2");
     terminal.answerAll();
@@ -252,7 +260,7 @@ class TstConsoleOperate : public QObject {
 
   void lotThatChangesUnderTheFinger_ignoresTheTap() {
     Terminal terminal;
-    ++terminal.lot.position.step;
+    ++terminal.lot.step;
     terminal.pass(1'000);
     terminal.hands.tap("Track in");
     QVERIFY(terminal.source.submitted.isEmpty());
@@ -261,8 +269,8 @@ class TstConsoleOperate : public QObject {
 
   void portAndTraveler_mustBeConfirmed() {
     Terminal terminal;
-    terminal.data.station.loadPorts = 2;
-    terminal.lot.needsTravelerCheck = true;
+    terminal.data.station->load_ports = 2;
+    terminal.lot.needs_traveler_check = true;
     terminal.pass(1'000);
     terminal.hands.tap("L on port 2");
     QVERIFY(!terminal.hands.canTap("Track in"));
@@ -276,8 +284,8 @@ class TstConsoleOperate : public QObject {
   void prompt_namesTheCellThatHasTheCursor() {
     Terminal terminal;
     const OperatorHands& hands = terminal.hands;
-    terminal.lot.values = {thickness(2, 1)};
-    terminal.lot.waferSlots = {{1, {}}, {2, {}}, {4, {}}};
+    terminal.lot.next_step.values = {thickness(2, 1)};
+    terminal.lot.wafer_slots = {{1, {}}, {2, {}}, {4, {}}};
     terminal.putInProcess();
     hands.tap("t on slot 1");
     hands.tap("t on slot 4");
@@ -296,7 +304,7 @@ class TstConsoleOperate : public QObject {
   void wrongMask_blocksUntilTheRightOneIsScanned_orItIsCleared() {
     Terminal terminal;
     const OperatorHands& hands = terminal.hands;
-    terminal.lot.mask = u("M-1");
+    terminal.lot.next_step.mask = "M-1";
     terminal.pass(1'000);
     QVERIFY(hands.says("Scan mask M-1"));
     for (const char* text : {"M-1", "M-2", "L", "T"}) terminal.enter(text);
@@ -314,8 +322,8 @@ class TstConsoleOperate : public QObject {
     Terminal terminal;
     const OperatorHands& hands = terminal.hands;
     const char* const field = "Batch of developer";
-    terminal.lot.materials = {u("developer")};
-    terminal.lot.lastBatches = {{u("developer"), u("D-1")}};
+    terminal.lot.next_step.materials = {"developer"};
+    terminal.lot.last_batches = {{"developer", "D-1"}};
     terminal.pass(1'000);
     for (const char* text : {"M-1", "R-1"}) terminal.enter(text);
     QVERIFY(hands.says("R-1 is a batch of resist") && !hands.canTap("Track in"));
@@ -342,7 +350,7 @@ class TstConsoleOperate : public QObject {
     Terminal terminal;
     const OperatorHands& hands = terminal.hands;
     terminal.startClock();
-    terminal.lot.startedMs = 90 * kMinuteMs;
+    terminal.lot.started_ms = 90 * kMinuteMs;
     terminal.putInProcess();
     for (const char* text : {"T2", "L"}) terminal.enter(text);
     QVERIFY(hands.says("L has not been tracked out of T."));
@@ -361,13 +369,13 @@ class TstConsoleOperate : public QObject {
     Terminal terminal;
     const OperatorHands& hands = terminal.hands;
     terminal.startClock();
-    OperateLot& lot = terminal.lot;
-    lot.values = {thickness(1, 2)};
-    lot.waferSlots = {{1, {}}, {4, {}}};
-    lot.voidValues = {{u("t"), 4, 1, 10.1}, {u("t"), 4, 2, 101}};
-    lot.canTrackIn = false;
-    lot.canTrackOut = lot.isUnresolved = true;
-    lot.endedMs = kMinuteMs;
+    scheduling::LotStep& lot = terminal.lot;
+    lot.next_step.values = {thickness(1, 2)};
+    lot.wafer_slots = {{1, {}}, {4, {}}};
+    lot.void_values = {{"t", 4, 1, 10.1}, {"t", 4, 2, 101}};
+    lot.can_track_in = false;
+    lot.next_step.awaits_track_out = lot.is_unresolved = true;
+    lot.ended_ms = kMinuteMs;
     terminal.pass(1'000);
     hands.tap<QLineEdit>("t, slot 4, site 2");
     terminal.enter("10,2");
@@ -383,8 +391,8 @@ class TstConsoleOperate : public QObject {
   void abortedStep_needsAnEndTime() {
     Terminal terminal;
     terminal.startClock();
-    terminal.lot.canTrackIn = false;
-    terminal.lot.canTrackOut = terminal.lot.isUnresolved = true;
+    terminal.lot.can_track_in = false;
+    terminal.lot.next_step.awaits_track_out = terminal.lot.is_unresolved = true;
     terminal.pass(1'000);
     QVERIFY(!terminal.hands.canTap("Track out"));
     terminal.hands.tap("Now");
@@ -396,7 +404,7 @@ class TstConsoleOperate : public QObject {
     Terminal terminal;
     const OperatorHands& hands = terminal.hands;
     const char* const cell = "t, slot 4, site 1";
-    terminal.lot.values = {thickness(1, 1)};
+    terminal.lot.next_step.values = {thickness(1, 1)};
     terminal.putInProcess();
     hands.tap<QLineEdit>(cell);
     terminal.enter("B-77");
@@ -420,7 +428,7 @@ class TstConsoleOperate : public QObject {
 
   void restOfABatch_isOfferedAfterATrackOut() {
     Terminal terminal;
-    terminal.lot.otherJobLots = {u("L2")};
+    terminal.lot.other_job_lots = {"L2"};
     terminal.putInProcess();
     terminal.hands.tap("Track out");
     terminal.reply(CommandPhase::kReported);
@@ -433,11 +441,11 @@ class TstConsoleOperate : public QObject {
 
   void connectedTool_startsAndEndsItsJobItself() {
     Terminal terminal;
-    terminal.data.station.isManual = false;
+    terminal.data.station->is_manual = false;
     terminal.pass(1'000);
     terminal.hands.tap("Track in");
-    terminal.lot.canTrackIn = false;
-    terminal.lot.job = JobEntry{u("L"), u("T"), terminal.lot.position, {}};
+    terminal.lot.can_track_in = false;
+    terminal.lot.job = terminal.runningJob();
     terminal.reply(CommandPhase::kReported);
     QVERIFY(terminal.hands.says("T will start recipe OX by itself"));
     for (int second = 0; second < 12; ++second) terminal.pass(1'000);
@@ -447,22 +455,22 @@ class TstConsoleOperate : public QObject {
 
   void heldLot_showsItsHold_evenAtTheWrongTool() {
     Terminal terminal;
-    terminal.lot.canTrackIn = false;
-    terminal.lot.refusal = u("op 30 runs on T2");
-    terminal.lot.hold = u("scratch");
-    terminal.lot.priority = u("normal");
+    terminal.lot.can_track_in = false;
+    terminal.lot.refusal = "op 30 runs on T2";
+    terminal.lot.hold = "scratch";
+    terminal.lot.priority = "normal";
     terminal.pass(1'000);
     QVERIFY(terminal.hands.says("on hold: scratch"));
-    terminal.data.station.queue = {terminal.lot};
-    const OperateRow row = queueRows(PlantState(), terminal.data.station, Zone::kUtc).first();
+    terminal.data.station->queue = {terminal.lot};
+    const OperateRow row = queueRows(PlantState(), *terminal.data.station, Zone::kUtc).first();
     QCOMPARE(row.status + row.note, u("ON HOLDscratch"));
   }
 
   void verdicts_areInSlotOrder_andApart() {
     Terminal terminal;
-    terminal.lot.values = {thickness(2, 1)};
-    terminal.lot.values.first().isPassFail = true;
-    terminal.lot.waferSlots = {{1, {}}, {2, {}}};
+    terminal.lot.next_step.values = {thickness(2, 1)};
+    terminal.lot.next_step.values.front().unit = "pass/fail";
+    terminal.lot.wafer_slots = {{1, {}}, {2, {}}};
     terminal.putInProcess();
     OperatorHands::settle();
     const QRect pass = terminal.hands.find("t, slot 1, site 1: Pass")->geometry();
@@ -486,14 +494,14 @@ class TstConsoleOperate : public QObject {
     Lot lot;
     lot.name = u("L");
     LotDetails details;
-    details.lot = lot.name;
+    details.lot = "L";
     for (const int step : {1, 1, 2, 2}) {
-      LotStepDone& done = details.done.emplace_back();
+      scheduling::StepRow& done = details.history.emplace_back();
       done.step = step;
       done.pass = 1;
-      done.station = u("T");
+      done.station = "T";
     }
-    details.done.first().isVoid = true;
+    details.history.front().is_void = true;
     QStringList remarks;
     for (const StepProgress& step : routeProgress(PlantState(), lot, details))
       remarks += step.remark;
@@ -510,15 +518,16 @@ class TstConsoleOperate : public QObject {
     lot.name = u("L");
     lot.product = u("P");
     lot.step = 1;
-    LotStepDone done;
+    scheduling::StepRow done;
     done.step = 1;
-    done.station = u("T");
-    done.isVoid = true;
-    done.quantities = {{u("left"), u("nm"), 7.0, std::nullopt, 5.0, 1, 1},
-                       {u("pattern"), u("pass/fail"), 0.5, 1.0, 1.0, 4, 2}};
+    done.station = "T";
+    done.is_void = true;
+    done.quantities = {
+        {.name = "left", .unit = "nm", .high = 5.0, .count = 1, .mean = 7.0, .out_of_limits = 1},
+        {"pattern", "pass/fail", 1.0, 1.0, 4, 0.5, 0.0, 1.0, 2}};
     LotDetails details;
-    details.lot = lot.name;
-    details.done = {done};
+    details.lot = "L";
+    details.history = {done};
     const QList<StepProgress> route = routeProgress(state, lot, details);
     QCOMPARE(route.size(), 2);
     QVERIFY(route.first().kind != StepProgress::Kind::kDone);

@@ -116,12 +116,6 @@ void setTotals(const std::vector<const services::dispatch::StationReport*>& repo
 
 }  // namespace
 
-QStringList namesFrom(const std::vector<std::string>& names) {
-  QStringList list;
-  for (const std::string& name : names) list += textFrom(name);
-  return list;
-}
-
 QString textFrom(const std::string& text) {
   return QString::fromStdString(text);
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "console/bridge/convert/lot_conversion.h"
+#include "console/models/common/replies.h"
 #include "console/models/history/history_question.h"
 #include "console/models/state/plant_event.h"
 #include "platform/client/process.h"
@@ -48,6 +49,5 @@ Statistics statisticsFrom(const sensors::WindowAnswer& window,
 Noted notedFrom(const sensors::Event& event);
 
 QString textFrom(const std::string& text);
-QStringList namesFrom(const std::vector<std::string>& names);
 
 }  // namespace cohort::console

@@ -14,8 +14,6 @@ namespace cohort::console {
 
 namespace {
 
-namespace scheduling = services::scheduling;
-
 constexpr Duration kRecallRequestTimeout = seconds(30);
 
 scheduling::TraceFilter toTraceFilter(const catalog::Arguments& arguments) {

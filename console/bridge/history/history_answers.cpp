@@ -9,7 +9,6 @@
 #include "console/bridge/history/chart_query.h"
 #include "console/bridge/history/lot_query.h"
 #include "console/bridge/history/object_lists.h"
-#include "console/bridge/history/operate_query.h"
 #include "console/bridge/history/past_alarms.h"
 #include "console/bridge/history/past_news.h"
 #include "console/bridge/history/run_answers.h"
@@ -18,6 +17,7 @@
 #include "console/bridge/history/tool_answers.h"
 #include "console/bridge/history/what_if_runs.h"
 #include "console/models/history/trend.h"
+#include "services/clients/scheduling/api.h"
 
 namespace cohort::console {
 
@@ -156,14 +156,21 @@ task::Task<Result<ObjectList>> about(Past past, ObjectListQuery query) {
   co_return ObjectList{};
 }
 
-task::Task<Result<OperateData>> about(Past past, OperateQuery query) {
-  if (past.plant != nullptr) co_return co_await readOperateData(*past.plant, std::move(query));
+template <typename Answer>
+task::Task<Result<Answer>> askScheduling(Past past, typename Answer::Question question) {
+  if (past.plant != nullptr) co_return co_await scheduling::ask<Answer>(*past.plant, question);
   co_return make_error(Errc::kRefused, "this is a recording; connect to a running plant");
 }
 
-task::Task<Result<ScanResult>> about(Past past, ScanQuery query) {
-  if (past.plant != nullptr) co_return co_await readScanResult(*past.plant, std::move(query));
-  co_return make_error(Errc::kRefused, "this is a recording; connect to a running plant");
+task::Task<Result<scheduling::OperateView>> about(Past past, const OperateQuery& query) {
+  scheduling::OperateView::Question question;
+  question.station = query.station.toStdString();
+  for (const QString& lot : query.lots) question.lots.push_back(lot.toStdString());
+  return askScheduling<scheduling::OperateView>(std::move(past), std::move(question));
+}
+
+task::Task<Result<scheduling::ScanMatch>> about(Past past, const ScanQuery& query) {
+  return askScheduling<scheduling::ScanMatch>(std::move(past), {query.text.toStdString()});
 }
 
 task::Task<Result<RunComparison>> about(Past past, RunComparisonQuery query) {

@@ -11,7 +11,6 @@ namespace cohort::console {
 
 namespace {
 
-namespace scheduling = services::scheduling;
 using services::catalog::Target;
 
 void addObject(ObjectList& list, const std::string& name, const std::string& status) {

@@ -10,7 +10,6 @@ namespace {
 
 namespace playback = services::playback;
 namespace recorder = services::recorder;
-namespace scheduling = services::scheduling;
 
 static_assert(int(CommandPhase::kReported) == int(playback::Phase::kReported));
 static_assert(int(CommandPhase::kRejected) == int(playback::Phase::kRejected));

@@ -18,38 +18,6 @@ namespace {
 constexpr qsizetype kMaxMessageCharacters = 20'000;
 constexpr std::size_t kMaxSummaryBytes = 400;
 
-std::optional<qint64> optionalNumber(const std::optional<std::int64_t>& value) {
-  return value ? std::optional<qint64>(*value) : std::nullopt;
-}
-
-ToolDetails toolDetailsFrom(const services::scheduling::StationDetail& station) {
-  ToolDetails tool;
-  for (const auto& pm : station.pm) {
-    tool.pmPlans.append({textFrom(pm.plan), pm.period_ms.value_or(0), pm.period_wafers.value_or(0),
-                         optionalNumber(pm.due_ms), optionalNumber(pm.wafers_left),
-                         optionalNumber(pm.started_ms), pm.needs_sign_off});
-  }
-  for (const auto& one : station.qualifications) {
-    tool.qualifications.append(
-        {textFrom(one.recipe), one.qualified, optionalNumber(one.since_ms), textFrom(one.reason)});
-  }
-  return tool;
-}
-
-void addReticles(const services::scheduling::Materials& materials, ToolDetails& tool) {
-  for (const auto& one : materials.reticles) {
-    tool.reticles.append({textFrom(one.reticle), textFrom(one.state), textFrom(one.station),
-                          one.lots, textFrom(one.reason)});
-  }
-}
-
-void addBottles(const services::scheduling::Materials& materials, ToolDetails& tool) {
-  for (const auto& one : materials.bottles) {
-    tool.bottles.append({textFrom(one.bottle), textFrom(one.resist), textFrom(one.station),
-                         one.left_ml, optionalNumber(one.warm_ms), optionalNumber(one.expires_ms)});
-  }
-}
-
 struct MemberLogEntry {
   stations::LogEntry entry;
   ProcessId member;
@@ -143,11 +111,12 @@ task::Task<Result<ToolDetails>> readToolDetails(client::Process& process, ToolDe
   const StationDetail::Question question{query.station.toStdString()};
   const auto station = co_await services::scheduling::ask<StationDetail>(process, question);
   if (!station) co_return std::unexpected(station.error());
-  ToolDetails tool = toolDetailsFrom(*station);
+  ToolDetails tool{*station};
   if (station->kind != "scanner" && station->kind != "track") co_return tool;
   const auto materials = co_await services::scheduling::ask<Materials>(process);
   if (!materials) co_return std::unexpected(materials.error());
-  station->kind == "scanner" ? addReticles(*materials, tool) : addBottles(*materials, tool);
+  if (station->kind == "scanner") tool.materials.reticles = materials->reticles;
+  if (station->kind == "track") tool.materials.bottles = materials->bottles;
   co_return tool;
 }
 

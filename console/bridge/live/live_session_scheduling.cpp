@@ -18,8 +18,6 @@ namespace cohort::console {
 
 namespace {
 
-namespace scheduling = services::scheduling;
-
 constexpr std::int64_t kMaxPastCuts = 10;
 constexpr std::int64_t kPollsPerOriginQuery = 10;
 

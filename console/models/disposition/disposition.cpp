@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <span>
 
 #include "console/models/common/translate.h"
 #include "console/models/lots/lot_status.h"
@@ -23,40 +24,44 @@ bool isMetrologyTool(const PlantState& state, const QString& name) {
   return station != nullptr && station->kind == u"metrology";
 }
 
-bool wasProcessed(const LotStepDone& step) {
-  return !step.station.isEmpty() && !step.isVoid;
+const scheduling::StepRow& recordAt(const LotDetails& details, qsizetype index) {
+  return details.history.at(std::size_t(index));
+}
+
+bool wasProcessed(const scheduling::StepRow& step) {
+  return !step.is_skipped() && !step.is_void;
 }
 
 const LotDetails* findDetails(const RunReview& review, const QString& lot) {
-  const auto found = std::ranges::find(review.details, lot, &LotDetails::lot);
+  const auto found = std::ranges::find(review.details, lot, &LotDetails::name);
   return found == review.details.end() ? nullptr : &*found;
 }
 
 /// Returns the index of the record of the charted step, or -1. A route can use the chart's recipe
 /// several times, so this is the record closest in time to the lot's run.
 qsizetype chartedRecord(const RunReview& review, const LotDetails& details) {
-  const qint64 runEndMs = review.runOfLot.value(details.lot, review.run).endMs;
+  const qint64 runEndMs = review.runOfLot.value(details.name(), review.run).endMs;
   const auto distance = [&](qsizetype index) {
-    return std::abs(details.done.at(index).endUtcMs - runEndMs);
+    return std::abs(recordAt(details, index).completed_utc_ms - runEndMs);
   };
   qsizetype best = -1;
-  for (qsizetype index = 0; index < details.done.size(); ++index) {
-    const LotStepDone& step = details.done.at(index);
-    if (step.isVoid || step.recipe != review.recipe) continue;
-    if (!step.station.isEmpty() && step.station != review.station) continue;
+  for (qsizetype index = 0; index < std::ssize(details.history); ++index) {
+    const scheduling::StepRow& step = recordAt(details, index);
+    if (step.is_void || toQString(step.details.recipe) != review.recipe) continue;
+    if (!step.is_skipped() && toQString(step.station) != review.station) continue;
     if (best < 0 || distance(index) < distance(best)) best = index;
   }
   return best;
 }
 
 /// Returns the process step before a lot's charted measurement, or null.
-const LotStepDone* upstreamStep(const PlantState& state, const RunReview& review,
-                                const QString& lot) {
+const scheduling::StepRow* upstreamStep(const PlantState& state, const RunReview& review,
+                                        const QString& lot) {
   const LotDetails* const details = findDetails(review, lot);
   if (details == nullptr || !isMetrologyTool(state, review.station)) return nullptr;
   for (qsizetype index = chartedRecord(review, *details) - 1; index >= 0; --index) {
-    const LotStepDone& step = details->done.at(index);
-    if (wasProcessed(step) && !isMetrologyTool(state, step.station)) return &step;
+    const scheduling::StepRow& step = recordAt(*details, index);
+    if (wasProcessed(step) && !isMetrologyTool(state, toQString(step.station))) return &step;
   }
   return nullptr;
 }
@@ -69,9 +74,10 @@ bool sharesChartedRecord(const RunReview& review, const QString& parent, const Q
   const qsizetype index = chartedRecord(review, *first);
   // Without a record, the lot is listed rather than overlooked.
   if (index < 0) return true;
-  const LotStepDone& record = first->done.at(index);
-  return std::ranges::any_of(second->done, [&record](const LotStepDone& step) {
-    return step.step == record.step && step.job == record.job && step.endMs == record.endMs;
+  const scheduling::StepRow& record = recordAt(*first, index);
+  return std::ranges::any_of(second->history, [&record](const scheduling::StepRow& step) {
+    return step.step == record.step && step.order == record.order &&
+           step.completed_ms == record.completed_ms;
   });
 }
 
@@ -103,32 +109,32 @@ QList<std::pair<QString, QString>> followWafers(const PlantState& state, const R
 
 /// Returns the holds that the charted measurement has caused. If the lot has returned to the tool
 /// since then, its holds belong to the later run.
-QList<LotHold> holdsOfRun(const RunReview& review, const LotDetails& details) {
+std::vector<LotDetails::Hold> holdsOfRun(const RunReview& review, const LotDetails& details) {
   const qsizetype index = chartedRecord(review, details);
-  for (qsizetype later = index + 1; index >= 0 && later < details.done.size(); ++later) {
-    const LotStepDone& step = details.done.at(later);
-    if (!step.isVoid && step.station == review.station) return {};
+  for (qsizetype later = index + 1; index >= 0 && later < std::ssize(details.history); ++later) {
+    const scheduling::StepRow& step = recordAt(details, later);
+    if (!step.is_void && toQString(step.station) == review.station) return {};
   }
-  QList<LotHold> holds = details.holds;
-  holds.removeIf([&review](const LotHold& hold) {
-    const bool isResult = hold.kind == toQString(name_of(catalog::HoldKind::kChart)) ||
-                          hold.kind == toQString(name_of(catalog::HoldKind::kOutOfSpec));
-    return !isResult || hold.station != review.station;
+  std::vector<LotDetails::Hold> holds = details.holds;
+  std::erase_if(holds, [&review](const LotDetails::Hold& hold) {
+    const bool isResult = hold.kind == name_of(catalog::HoldKind::kChart) ||
+                          hold.kind == name_of(catalog::HoldKind::kOutOfSpec);
+    return !isResult || toQString(hold.station) != review.station;
   });
   return holds;
 }
 
 /// Appends the release of the run's holds, and says which holds remain.
 void addReleases(const RunReview& review, const LotDetails& details, BatchItem& item) {
-  const QList<LotHold> released = holdsOfRun(review, details);
+  const std::vector<LotDetails::Hold> released = holdsOfRun(review, details);
   QStringList remarks;
-  for (const LotHold& hold : details.holds) {
-    const QString number = QString::number(hold.number);
-    if (released.contains(hold)) {
+  for (const LotDetails::Hold& hold : details.holds) {
+    const QString number = QString::number(hold.hold);
+    if (std::ranges::count(released, hold) > 0) {
       item.steps += draftOf(CommandAction::kResumeLot, item.name, {{"hold", number.toStdString()}});
-      remarks += tr("releases hold %1 (%2)").arg(number, hold.reason);
+      remarks += tr("releases hold %1 (%2)").arg(number, toQString(hold.reason));
     } else if (hold.step == 0) {
-      remarks += tr("hold %1 remains (%2)").arg(number, hold.reason);
+      remarks += tr("hold %1 remains (%2)").arg(number, toQString(hold.reason));
     }
   }
   item.remark = remarks.join(QStringLiteral("; "));
@@ -142,14 +148,15 @@ void planRemeasure(const PlantState& state, const RunReview& review, const LotDe
     item.refusal = tr("its history does not show the charted step; use Rework and choose the step");
     return;
   }
-  const int step = details.done.at(index).step;
+  const qint64 step = recordAt(details, index).step;
   if (!isMetrologyTool(state, review.station)) {
     item.refusal = tr("%1 is not a metrology tool, so repeating S%2 could process the wafers "
                       "again; use Rework if that is intended")
                        .arg(review.station, QString::number(step));
     return;
   }
-  for (const LotStepDone& later : details.done.sliced(index + 1)) {
+  for (const scheduling::StepRow& later :
+       std::span(details.history).subspan(std::size_t(index + 1))) {
     if (!wasProcessed(later) || later.step == step) continue;
     item.refusal = tr("it has run S%1 since the measurement, and would repeat that step too; use "
                       "Rework if that is intended")
@@ -176,7 +183,10 @@ void planDisposition(const PlantState& state, const RunReview& review, Dispositi
     item.steps += draftOf(CommandAction::kCommentLot, item.name, {{"text", text}});
   }
   // The plan depends on the lot's position, so the plant must refuse it if the lot has moved on.
-  item.steps.first().seen = details->seen;
+  // This is the format of dispatch::place_of().
+  item.steps.first().seen =
+      toQString(details->finished_ms ? details->state
+                                     : details->state + " at S" + std::to_string(details->step));
 }
 
 QString dispositionEffect(Disposition disposition) {
@@ -287,19 +297,19 @@ QList<TableRow> affectedLotRows(const PlantState& state, const RunReview& review
 
 QList<SuspectTool> suspectTools(const PlantState& state, const RunReview& review) {
   QList<SuspectTool> tools = {{review.station}};
-  const auto add = [&tools](const LotStepDone& step, int lots) {
-    const auto known = std::ranges::find(tools, step.station, &SuspectTool::name);
-    SuspectTool& tool =
-        known != tools.end() ? *known : tools.emplace_back(SuspectTool{step.station});
+  const auto add = [&tools](const scheduling::StepRow& step, int lots) {
+    const QString station = toQString(step.station);
+    const auto known = std::ranges::find(tools, station, &SuspectTool::name);
+    SuspectTool& tool = known != tools.end() ? *known : tools.emplace_back(SuspectTool{station});
     tool.lots += lots;
-    if (tool.firstJobMs == 0 || step.beginUtcMs < tool.firstJobMs)
-      tool.firstJobMs = step.beginUtcMs;
+    if (tool.firstJobMs == 0 || step.started_utc_ms < tool.firstJobMs)
+      tool.firstJobMs = step.started_utc_ms;
   };
   for (const QString& lot : review.lots) {
     const LotDetails* const details = findDetails(review, lot);
     const qsizetype index = details == nullptr ? -1 : chartedRecord(review, *details);
-    if (index >= 0 && wasProcessed(details->done.at(index))) add(details->done.at(index), 0);
-    if (const LotStepDone* const step = upstreamStep(state, review, lot)) add(*step, 1);
+    if (index >= 0 && wasProcessed(recordAt(*details, index))) add(recordAt(*details, index), 0);
+    if (const scheduling::StepRow* const step = upstreamStep(state, review, lot)) add(*step, 1);
   }
   return tools;
 }
@@ -307,8 +317,10 @@ QList<SuspectTool> suspectTools(const PlantState& state, const RunReview& review
 RunComparisonQuery upstreamRun(const PlantState& state, const RunReview& review,
                                const QString& tool, const QStringList& lots) {
   for (const QString& lot : lots + review.lots) {
-    const LotStepDone* const step = upstreamStep(state, review, lot);
-    if (step != nullptr && step->station == tool) return {lot, step->step, step->beginMs};
+    const scheduling::StepRow* const step = upstreamStep(state, review, lot);
+    if (step != nullptr && toQString(step->station) == tool) {
+      return {lot, int(step->step), step->started_ms};
+    }
   }
   return {.station = tool, .atNs = review.run.endNs};
 }

@@ -3,7 +3,8 @@
 
 #include <QList>
 #include <QString>
-#include <optional>
+
+#include "console/models/common/replies.h"
 
 namespace cohort::console {
 
@@ -12,47 +13,10 @@ struct ToolDetailsQuery {
   bool operator==(const ToolDetailsQuery&) const = default;
 };
 
-/// A PM plan of a tool. It counts either plant time or wafers.
-struct ToolPm {
-  QString plan;
-  qint64 periodMs = 0;
-  qint64 periodWafers = 0;
-  std::optional<qint64> dueMs = {};
-  std::optional<qint64> wafersLeft = {};
-  std::optional<qint64> startedMs = {};
-  bool needsSignOff = false;
-};
-
-struct ToolQualification {
-  QString recipe;
-  bool isQualified = false;
-  std::optional<qint64> changedMs = {};  ///< Set if a user has overridden the plant file.
-  QString reason = {};
-};
-
-struct ToolReticle {
-  QString name;
-  QString state;
-  QString station = {};
-  qint64 lots = 0;  ///< Lots exposed since the last inspection.
-  QString reason = {};
-};
-
-struct ToolBottle {
-  QString name;
-  QString resist;
-  QString station = {};
-  double leftMl = 0;
-  std::optional<qint64> readyMs = {};  ///< Unset if the bottle has warmed up.
-  std::optional<qint64> expiresMs = {};
-};
-
-/// All times are plant times.
 struct ToolDetails {
-  QList<ToolPm> pmPlans = {};
-  QList<ToolQualification> qualifications = {};
-  QList<ToolReticle> reticles = {};  ///< All of the plant's reticles, if the tool is a scanner.
-  QList<ToolBottle> bottles = {};    ///< All of the plant's bottles, if the tool is a track.
+  scheduling::StationDetail station = {};
+  /// All of the plant's reticles if the tool is a scanner, or all of its bottles if it is a track.
+  scheduling::Materials materials = {};
 };
 
 struct ToolMessagesQuery {

@@ -18,40 +18,42 @@ struct RankedRows {
   QList<TableRow> joined() const { return groups[0] + groups[1] + groups[2]; }
 };
 
-bool isPmDue(const PlantState& state, const ToolPm& pm) {
-  return pm.wafersLeft ? *pm.wafersLeft <= 0 : pm.dueMs && *pm.dueMs <= plantNowMs(state);
+bool isPmDue(const PlantState& state, const scheduling::StationDetail::Pm& pm) {
+  return pm.wafers_left ? *pm.wafers_left <= 0 : pm.due_ms && *pm.due_ms <= plantNowMs(state);
 }
 
-QString pmStatusText(const PlantState& state, const ToolPm& pm, Zone zone) {
-  if (pm.startedMs) {
-    return (pm.needsSignOff ? tr("awaiting sign-off since %1") : tr("in progress since %1"))
-        .arg(planTimeText(state, *pm.startedMs, zone));
+QString pmStatusText(const PlantState& state, const scheduling::StationDetail::Pm& pm, Zone zone) {
+  if (pm.started_ms) {
+    return (pm.needs_sign_off ? tr("awaiting sign-off since %1") : tr("in progress since %1"))
+        .arg(planTimeText(state, *pm.started_ms, zone));
   }
   const bool isDue = isPmDue(state, pm);
-  if (pm.wafersLeft) return isDue ? tr("due now") : tr("in %1").arg(waferCountText(*pm.wafersLeft));
-  if (!pm.dueMs) return QStringLiteral("–");
-  const QString time = planTimeText(state, *pm.dueMs, zone);
+  if (pm.wafers_left)
+    return isDue ? tr("due now") : tr("in %1").arg(waferCountText(*pm.wafers_left));
+  if (!pm.due_ms) return QStringLiteral("–");
+  const QString time = planTimeText(state, *pm.due_ms, zone);
   if (isDue) return tr("due since %1").arg(time);
-  return tr("in %1, at %2").arg(minutesText(minutesUntil(state, *pm.dueMs)), time);
+  return tr("in %1, at %2").arg(minutesText(minutesUntil(state, *pm.due_ms)), time);
 }
 
-QString reticleStatusText(const ToolReticle& reticle) {
+QString reticleStatusText(const scheduling::Materials::Reticle& reticle) {
   QString status = tr("ready");
-  if (reticle.state == u"inspection-due") {
+  if (reticle.state == "inspection-due") {
     status = tr("inspection due");
-  } else if (reticle.state != u"stored" && reticle.state != u"on-station") {
-    status = reticle.state;
+  } else if (reticle.state != "stored" && reticle.state != "on-station") {
+    status = toQString(reticle.state);
   }
-  return reticle.reason.isEmpty() ? status : tr("%1: %2").arg(status, reticle.reason);
+  return reticle.reason.empty() ? status : tr("%1: %2").arg(status, toQString(reticle.reason));
 }
 
-QString bottleStatusText(const PlantState& state, const ToolBottle& bottle, Zone zone) {
-  if (bottle.expiresMs && *bottle.expiresMs <= plantNowMs(state)) return tr("expired");
-  if (bottle.leftMl <= 0) return tr("empty");
-  if (bottle.readyMs)
-    return tr("warming up until %1").arg(planTimeText(state, *bottle.readyMs, zone));
-  if (!bottle.expiresMs) return tr("ready");
-  return tr("ready, expires %1").arg(planTimeText(state, *bottle.expiresMs, zone));
+QString bottleStatusText(const PlantState& state, const scheduling::Materials::Bottle& bottle,
+                         Zone zone) {
+  if (bottle.expires_ms && *bottle.expires_ms <= plantNowMs(state)) return tr("expired");
+  if (bottle.left_ml <= 0) return tr("empty");
+  if (bottle.warm_ms)
+    return tr("warming up until %1").arg(planTimeText(state, *bottle.warm_ms, zone));
+  if (!bottle.expires_ms) return tr("ready");
+  return tr("ready, expires %1").arg(planTimeText(state, *bottle.expires_ms, zone));
 }
 
 QString messageDirectionText(ToolMessage::Direction direction) {
@@ -70,16 +72,17 @@ QList<Column> pmColumns() {
 
 QList<TableRow> pmRows(const PlantState& state, const ToolDetails& tool, Zone zone) {
   RankedRows rows;
-  for (const ToolPm& pm : tool.pmPlans) {
-    Cell status = cellOf(pmStatusText(state, pm, zone), pm.dueMs.value_or(0));
+  for (const scheduling::StationDetail::Pm& pm : tool.station.pm) {
+    Cell status = cellOf(pmStatusText(state, pm, zone), qint64{pm.due_ms.value_or(0)});
     const bool isDue = isPmDue(state, pm);
-    if (isDue || pm.startedMs) status.mark = CellMark::kLate;
-    const QString period = pm.periodWafers > 0 ? waferCountText(pm.periodWafers)
-                                               : minutesText(int(pm.periodMs / kMinuteMs));
-    const std::size_t group = pm.startedMs ? 0 : isDue ? 1 : 2;
-    rows.groups.at(group).append({pm.plan,
-                                  {cellOf(pm.plan), status, cellOf(period, pm.periodMs),
-                                   cellOf(pm.needsSignOff ? tr("required") : tr("automatic"))}});
+    if (isDue || pm.started_ms) status.mark = CellMark::kLate;
+    const qint64 periodMs = pm.period_ms.value_or(0);
+    const QString period = pm.period_wafers ? waferCountText(*pm.period_wafers)
+                                            : minutesText(int(periodMs / kMinuteMs));
+    const std::size_t group = pm.started_ms ? 0 : isDue ? 1 : 2;
+    rows.groups.at(group).append({toQString(pm.plan),
+                                  {cellOf(toQString(pm.plan)), status, cellOf(period, periodMs),
+                                   cellOf(pm.needs_sign_off ? tr("required") : tr("automatic"))}});
   }
   return rows.joined();
 }
@@ -93,14 +96,14 @@ QList<Column> qualificationColumns() {
 
 QList<TableRow> qualificationRows(const PlantState& state, const ToolDetails& tool, Zone zone) {
   RankedRows rows;
-  for (const ToolQualification& one : tool.qualifications) {
+  for (const scheduling::StationDetail::Qualification& one : tool.station.qualifications) {
     const QString since =
-        one.changedMs ? planTimeText(state, *one.changedMs, zone) : QStringLiteral("–");
-    rows.groups.at(one.isQualified ? 1 : 0)
-        .append({one.recipe,
-                 {cellOf(one.recipe), cellOf(one.isQualified ? tr("yes") : tr("no")),
-                  cellOf(since, one.changedMs.value_or(0)),
-                  cellOf(one.changedMs ? one.reason : tr("plant file"))}});
+        one.since_ms ? planTimeText(state, *one.since_ms, zone) : QStringLiteral("–");
+    rows.groups.at(one.qualified ? 1 : 0)
+        .append({toQString(one.recipe),
+                 {cellOf(toQString(one.recipe)), cellOf(one.qualified ? tr("yes") : tr("no")),
+                  cellOf(since, qint64{one.since_ms.value_or(0)}),
+                  cellOf(one.since_ms ? toQString(one.reason) : tr("plant file"))}});
   }
   return rows.joined();
 }
@@ -123,15 +126,18 @@ QList<TableRow> materialRows(const PlantState& state, const QString& station,
          {cellOf(name), cellOf(location.isEmpty() ? tr("storage") : location), amount,
           cellOf(status)}});
   };
-  for (const ToolReticle& reticle : tool.reticles) {
-    Cell lots =
-        cellOf(reticle.lots == 1 ? tr("1 lot") : tr("%1 lots").arg(reticle.lots), reticle.lots);
+  for (const scheduling::Materials::Reticle& reticle : tool.materials.reticles) {
+    Cell lots = cellOf(reticle.lots == 1 ? tr("1 lot") : tr("%1 lots").arg(reticle.lots),
+                       qint64{reticle.lots});
     lots.tip = tr("%1 exposed since the last inspection").arg(lots.text);
-    add(reticle.name, reticle.name, reticle.station, lots, reticleStatusText(reticle));
+    add(toQString(reticle.reticle), toQString(reticle.reticle), toQString(reticle.station), lots,
+        reticleStatusText(reticle));
   }
-  for (const ToolBottle& bottle : tool.bottles) {
-    add(bottle.name, tr("%1 (%2)").arg(bottle.name, bottle.resist), bottle.station,
-        cellOf(tr("%1 ml").arg(bottle.leftMl, 0, 'f', 0), bottle.leftMl),
+  for (const scheduling::Materials::Bottle& bottle : tool.materials.bottles) {
+    add(toQString(bottle.bottle),
+        tr("%1 (%2)").arg(toQString(bottle.bottle), toQString(bottle.resist)),
+        toQString(bottle.station),
+        cellOf(tr("%1 ml").arg(bottle.left_ml, 0, 'f', 0), bottle.left_ml),
         bottleStatusText(state, bottle, zone));
   }
   return rows.joined();

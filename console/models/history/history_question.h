@@ -164,8 +164,8 @@ struct HistoryAnswer {
   QString fault;  ///< why there is no answer, in words; empty: there is one
   std::variant<Trend, Statistics, Readings, ReadingsPage, Events, PastNews, PastAlarms, LotDetails,
                WhatIf, StationStates, PastPlant, ToolDetails, ToolMessages, AuditPart, ShiftReport,
-               RunComparison, RunExport, LotRuns, ControlChart, ObjectList, OperateData, ScanResult,
-               Previews, LotSet, RecallResult>
+               RunComparison, RunExport, LotRuns, ControlChart, ObjectList, scheduling::OperateView,
+               scheduling::ScanMatch, Previews, LotSet, RecallResult>
       body;
 };
 

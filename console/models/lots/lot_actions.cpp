@@ -17,7 +17,7 @@ QString lotActionRefusal(CommandAction action, const Lot* lot, const LotDetails&
   if (lot == nullptr) return tr("Select a lot first.");
   if (isOver(*lot)) return tr("The lot is no longer in WIP.");
   const bool hasHold =
-      !lot->holdReason.isEmpty() || (details.lot == lot->name && !details.holds.isEmpty());
+      !lot->holdReason.isEmpty() || (details.name() == lot->name && !details.holds.empty());
   switch (action) {
     case CommandAction::kResumeLot:
       if (lot->outcomeUnknown) return tr("Resolve the outcome of the lot's last job first.");

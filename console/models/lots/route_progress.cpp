@@ -16,20 +16,22 @@ namespace {
 using StepKind = StepProgress::Kind;
 
 /// Reconstructs the lot's completed steps from news postings.
-QList<LotStepDone> stepsFromNews(const PlantState& state, const QString& lot) {
-  QList<LotStepDone> done;
+std::vector<scheduling::StepRow> stepsFromNews(const PlantState& state, const QString& lot) {
+  std::vector<scheduling::StepRow> done;
   for (const NewsRow& row : state.news) {
     const bool ends = row.subject == QStringLiteral("lot.step-finished");
     if ((!ends && row.subject != QStringLiteral("lot.step-started")) || !isAboutLot(row, lot))
       continue;
     const qint64 at = fieldOf(row, "plant_time_ms").toLongLong();
     const int step = fieldOf(row, "step").toInt();
-    const bool follows = !done.isEmpty() && done.last().step == step && done.last().endMs == 0;
-    if (!ends) done.append({step, 0, fieldOf(row, "station"), at, 0, false, {}});
-    if (ends && !follows) done.append({step, 0, fieldOf(row, "station"), 0, at, false, {}});
-    if (ends && follows) done.last().endMs = at;
+    const bool follows = !done.empty() && done.back().step == step && done.back().completed_ms == 0;
+    if (!ends || !follows) {
+      done.emplace_back().step = step;
+      done.back().station = fieldOf(row, "station").toStdString();
+    }
+    (ends ? done.back().completed_ms : done.back().started_ms) = at;
   }
-  done.removeIf([](const LotStepDone& one) { return one.endMs == 0; });
+  std::erase_if(done, [](const scheduling::StepRow& one) { return one.completed_ms == 0; });
   return done;
 }
 
@@ -46,14 +48,15 @@ bool isVerdictUnit(const QString& unit) {
   return unit == u"pass/fail";
 }
 
-QString verdictText(const MeasuredQuantity& quantity) {
-  if (quantity.outOfLimits == 0) return tr("%1 pass").arg(quantity.name);
-  if (quantity.count == 1) return tr("%1 fail").arg(quantity.name);
+QString verdictText(const scheduling::QuantityRow& quantity) {
+  if (quantity.out_of_limits == 0) return tr("%1 pass").arg(toQString(quantity.name));
+  if (quantity.count == 1) return tr("%1 fail").arg(toQString(quantity.name));
   return tr("%1 fail (%2 of %3)")
-      .arg(quantity.name, QString::number(quantity.outOfLimits), QString::number(quantity.count));
+      .arg(toQString(quantity.name), QString::number(quantity.out_of_limits),
+           QString::number(quantity.count));
 }
 
-QString violatedLimitsText(const MeasuredQuantity& quantity) {
+QString violatedLimitsText(const scheduling::QuantityRow& quantity) {
   if (quantity.low && quantity.high) {
     return tr("outside %1 to %2").arg(*quantity.low).arg(*quantity.high);
   }
@@ -70,58 +73,64 @@ QString plannedQuantityText(const StepQuantity& quantity) {
   return tr("%1 %2").arg(quantity.name, limits).trimmed();
 }
 
-QString quantityText(const MeasuredQuantity& quantity) {
-  if (quantity.count > 0 && isVerdictUnit(quantity.unit)) return verdictText(quantity);
-  if (!quantity.mean) return tr("%1 missing").arg(quantity.name);
-  const QString text =
-      tr("%1 %2 %3")
-          .arg(quantity.name, QString::number(*quantity.mean, 'g', 5), quantity.unit)
-          .trimmed();
-  if (quantity.outOfLimits == 0) return text;
+QString quantityText(const scheduling::QuantityRow& quantity) {
+  if (quantity.count > 0 && isVerdictUnit(toQString(quantity.unit))) return verdictText(quantity);
+  if (!quantity.mean) return tr("%1 missing").arg(toQString(quantity.name));
+  const QString text = tr("%1 %2 %3")
+                           .arg(toQString(quantity.name), QString::number(*quantity.mean, 'g', 5),
+                                toQString(quantity.unit))
+                           .trimmed();
+  if (quantity.out_of_limits == 0) return text;
   const QString limits = violatedLimitsText(quantity);
   if (quantity.count == 1) return tr("%1, %2").arg(text, limits);
   return tr("%1, %2 of %3 values %4")
-      .arg(text, QString::number(quantity.outOfLimits), QString::number(quantity.count), limits);
+      .arg(text, QString::number(quantity.out_of_limits), QString::number(quantity.count), limits);
 }
 
 /// Names the work of a completed step. The route is only a fallback, because it may have changed.
-QString doneTitle(const LotStepDone& done, const RouteStep* planned) {
-  if (done.recipe.isEmpty()) return planned == nullptr ? QString() : planned->recipe;
+QString doneTitle(const scheduling::StepRow& done, const RouteStep* planned) {
+  if (done.details.recipe.empty()) return planned == nullptr ? QString() : planned->recipe;
   RouteStep recorded;
-  recorded.recipe = done.recipe;
-  recorded.operation = done.operation;
+  recorded.recipe = toQString(done.details.recipe);
+  recorded.operation = toQString(done.details.operation);
   return workTitle(recorded);
 }
 
-void addDone(const PlantState& state, const Lot& lot, const QList<LotStepDone>& done,
+void addDone(const PlantState& state, const Lot& lot, const std::vector<scheduling::StepRow>& done,
              QList<StepProgress>& course) {
   // A lot's pass stays raised after a rework or undo, so it does not say which steps were repeated.
-  QMap<std::pair<int, QString>, int> runs;
-  for (const LotStepDone& one : done) {
-    const RouteStep* const planned = stepOf(state.plant.fab, lot, one.step);
+  QMap<std::pair<qint64, std::string>, int> runs;
+  for (const scheduling::StepRow& one : done) {
+    const RouteStep* const planned = stepOf(state.plant.fab, lot, int(one.step));
     QStringList remarks;
-    const bool isSkipped = one.station.isEmpty();
-    if (isSkipped) remarks += tr("skipped: %1").arg(one.skipReason);
-    if (one.isVoid) remarks += tr("void");
-    for (const MeasuredQuantity& quantity : one.quantities) remarks += quantityText(quantity);
-    if (one.measured && one.quantities.isEmpty()) remarks += measuredText(planned, *one.measured);
-    remarks += one.materials;
-    if (!one.startedBy.isEmpty() && one.startedBy != one.user) {
-      remarks += tr("tracked in by %1").arg(one.startedBy);
+    const bool isSkipped = one.is_skipped();
+    if (isSkipped) remarks += tr("skipped: %1").arg(toQString(one.skip_reason));
+    if (one.is_void) remarks += tr("void");
+    for (const scheduling::QuantityRow& quantity : one.quantities)
+      remarks += quantityText(quantity);
+    if (one.measured && one.quantities.empty()) remarks += measuredText(planned, *one.measured);
+    const scheduling::DetailsRow& details = one.details;
+    for (const auto& material : details.materials) {
+      remarks += toQString(material.substance + ' ' + material.name).trimmed();
     }
-    if (!one.user.isEmpty()) remarks += tr("by %1").arg(one.user);
-    if (one.shortBatch) remarks += tr("partial batch");
-    const int run = isSkipped || one.isVoid ? 0 : ++runs[{one.step, one.recipe}];
-    if (run > 1) remarks += one.pass > 0 ? tr("repeated in pass %1").arg(one.pass) : tr("repeated");
-    course.append({isSkipped || one.isVoid ? StepKind::kSkipped : StepKind::kDone, one.step,
-                   doneTitle(one, planned), one.station, one.beginMs, one.endMs,
-                   lot.dueMs != 0 && one.endMs > lot.dueMs, remarks.join(QStringLiteral(", "))});
+    if (!details.started_by.empty() && details.started_by != details.user) {
+      remarks += tr("tracked in by %1").arg(toQString(details.started_by));
+    }
+    if (!details.user.empty()) remarks += tr("by %1").arg(toQString(details.user));
+    if (one.short_batch) remarks += tr("partial batch");
+    const int run = isSkipped || one.is_void ? 0 : ++runs[{one.step, details.recipe}];
+    const qint64 pass = one.pass.value_or(0);
+    if (run > 1) remarks += pass > 0 ? tr("repeated in pass %1").arg(pass) : tr("repeated");
+    course.append({isSkipped || one.is_void ? StepKind::kSkipped : StepKind::kDone, int(one.step),
+                   doneTitle(one, planned), toQString(one.station), one.started_ms,
+                   one.completed_ms, lot.dueMs != 0 && one.completed_ms > lot.dueMs,
+                   remarks.join(QStringLiteral(", "))});
   }
 }
 
 QString holdBefore(int step, const LotDetails& details) {
-  for (const LotHold& hold : details.holds) {
-    if (hold.step == step) return tr("future hold: %1").arg(hold.reason);
+  for (const LotDetails::Hold& hold : details.holds) {
+    if (hold.step == step) return tr("future hold: %1").arg(toQString(hold.reason));
   }
   return {};
 }
@@ -145,8 +154,11 @@ QStringList ruleRemarks(const RouteStep& step, bool isCurrent) {
 QList<StepProgress> routeProgress(const PlantState& state, const Lot& lot,
                                   const LotDetails& details) {
   QList<StepProgress> course;
-  addDone(state, lot, details.lot == lot.name ? details.done : stepsFromNews(state, lot.name),
-          course);
+  if (details.name() == lot.name) {
+    addDone(state, lot, details.history, course);
+  } else {
+    addDone(state, lot, stepsFromNews(state, lot.name), course);
+  }
   const FabRoute* const route = routeOf(state.plant.fab, lot);
   const int last = lot.steps > 0      ? lot.steps
                    : route == nullptr ? lot.step
@@ -179,8 +191,9 @@ QList<StepProgress> routeProgress(const PlantState& state, const Lot& lot,
       if (works) next.endMs = jobEndMs(state, lot, jobs);
     }
     next.isLate = lot.dueMs != 0 && next.endMs > lot.dueMs;
-    if (details.dedications.contains(step)) {
-      remarks += tr("dedicated to %1").arg(details.dedications.value(step));
+    for (const LotDetails::Dedication& dedication : details.dedications) {
+      if (dedication.step == step)
+        remarks += tr("dedicated to %1").arg(toQString(dedication.station));
     }
     remarks.removeAll(QString());
     next.remark = remarks.join(QStringLiteral(", "));
@@ -217,38 +230,55 @@ QString wafersText(const Lot& lot) {
   return lot.carrier.isEmpty() ? text : tr("%1 in carrier %2").arg(text, lot.carrier);
 }
 
-QString noteText(const LotNote& note) {
+QList<ListedNote> listNotes(const LotDetails& details) {
+  QList<ListedNote> notes;
+  for (const scheduling::NoteRow& note : details.notes) notes.append({note});
+  qsizetype position = 0;
+  for (const LotDetails::WaferGroup& group : details.wafer_groups) {
+    for (const scheduling::NoteRow& note : group.notes) {
+      // A note's position differs between the histories.
+      const auto isSame = [&note](scheduling::NoteRow other) {
+        other.history_size = note.history_size;
+        return other == note;
+      };
+      if (std::ranges::any_of(notes, isSame)) continue;
+      notes.insert(position++, {note, namesFrom(group.lots).join(QStringLiteral(", "))});
+    }
+  }
+  return notes;
+}
+
+QString noteText(const ListedNote& note) {
   const QString hold = QString::number(note.hold);
   QString title = tr("Correction");
-  if (note.kind == u"comment") title = tr("Comment");
-  if (note.kind == u"hold") title = tr("Hold %1").arg(hold);
-  if (note.kind == u"release") title = tr("Hold %1 released").arg(hold);
-  if (note.kind == u"waiver")
-    title = note.hold == 0 ? tr("Waiver") : tr("Hold %1 waived").arg(hold);
-  if (note.kind == u"split") title = tr("Split");
-  if (note.kind == u"merge") title = tr("Merge");
-  if (note.kind == u"scrap") title = tr("Scrap");
-  if (note.kind == u"unfinished-job") title = tr("Unfinished job");
-  if (note.kind == u"void") title = tr("Undo");
+  if (note.kind == "comment") title = tr("Comment");
+  if (note.kind == "hold") title = tr("Hold %1").arg(hold);
+  if (note.kind == "release") title = tr("Hold %1 released").arg(hold);
+  if (note.kind == "waiver") title = note.hold == 0 ? tr("Waiver") : tr("Hold %1 waived").arg(hold);
+  if (note.kind == "split") title = tr("Split");
+  if (note.kind == "merge") title = tr("Merge");
+  if (note.kind == "scrap") title = tr("Scrap");
+  if (note.kind == "unfinished-job") title = tr("Unfinished job");
+  if (note.kind == "void") title = tr("Undo");
   if (!note.mergedFrom.isEmpty()) title = tr("%1 (wafers from %2)").arg(title, note.mergedFrom);
-  const QString text = tr("%1: %2").arg(title, note.text);
-  if (note.reason.isEmpty() || note.reason == note.text) return text;
-  return tr("%1; reason: %2").arg(text, note.reason);
+  const QString text = tr("%1: %2").arg(title, toQString(note.text));
+  if (note.reason.empty() || note.reason == note.text) return text;
+  return tr("%1; reason: %2").arg(text, toQString(note.reason));
 }
 
 QStringList holdLines(const Lot& lot, const LotDetails& details) {
   QStringList lines;
   const bool works = lot.stage == LotStage::kProcessing || lot.stage == LotStage::kMoving;
-  for (const LotHold& hold : details.holds) {
+  for (const LotDetails::Hold& hold : details.holds) {
     if (hold.step > lot.step) {
-      lines += tr("Future hold at S%1: %2").arg(hold.step).arg(hold.reason);
+      lines += tr("Future hold at S%1: %2").arg(hold.step).arg(toQString(hold.reason));
     } else if (works) {
-      lines += tr("Hold after current job: %1").arg(hold.reason);
+      lines += tr("Hold after current job: %1").arg(toQString(hold.reason));
     } else {
-      lines += tr("On hold: %1").arg(hold.reason);
+      lines += tr("On hold: %1").arg(toQString(hold.reason));
     }
   }
-  const bool said = !details.holds.isEmpty() || lot.holdReason.isEmpty();
+  const bool said = !details.holds.empty() || lot.holdReason.isEmpty();
   if (said || lot.stage == LotStage::kCancelled) return lines;
   return {works ? tr("Hold after current job: %1").arg(lot.holdReason)
                 : tr("On hold: %1").arg(lot.holdReason)};

@@ -34,8 +34,14 @@ QString stepTimesText(const PlantState& state, const StepProgress& step, Zone zo
 /// Describes the wafers, such as "25 wafers in carrier FOUP-12". Returns an empty string if the
 /// wafer count is unknown, as in older recordings.
 QString wafersText(const Lot& lot);
+
+struct ListedNote : scheduling::NoteRow {
+  QString mergedFrom = {};  ///< Former lots, if the note concerns only wafers that were merged in.
+};
+/// Lists the notes that merged wafers received in their former lots, then the lot's own.
+QList<ListedNote> listNotes(const LotDetails& details);
 /// Describes a note, such as "Hold 2 released: recipe check; reason: recipe is correct".
-QString noteText(const LotNote& note);
+QString noteText(const ListedNote& note);
 /// Returns one line per hold, such as "Future hold at S5: recipe check".
 QStringList holdLines(const Lot& lot, const LotDetails& details);
 

@@ -35,34 +35,36 @@ void addStepEntries(const PlantState& state, const Lot& lot, const LotDetails& d
                     QList<HistoryEntry>& entries) {
   // The user has a column of its own.
   LotDetails anonymous = details;
-  for (LotStepDone& step : anonymous.done) {
-    if (step.startedBy == step.user) step.startedBy.clear();
-    step.user.clear();
+  for (scheduling::StepRow& step : anonymous.history) {
+    if (step.details.started_by == step.details.user) step.details.started_by.clear();
+    step.details.user.clear();
   }
   const QList<StepProgress> progress = routeProgress(state, lot, anonymous);
-  for (qsizetype index = 0; index < details.done.size(); ++index) {
-    const LotStepDone& step = details.done.at(index);
+  for (qsizetype index = 0; index < std::ssize(details.history); ++index) {
+    const scheduling::StepRow& step = details.history.at(std::size_t(index));
     QString text = stepTitle(progress.at(index));
-    if (!step.station.isEmpty()) text = tr("%1 on %2").arg(text, step.station);
+    if (!step.is_skipped()) text = tr("%1 on %2").arg(text, toQString(step.station));
     if (!progress.at(index).remark.isEmpty())
       text = tr("%1: %2").arg(text, progress.at(index).remark);
-    const Cell time = recordedTimeCell(state, step.endMs, step.endUtcMs, zone);
+    const Cell time = recordedTimeCell(state, step.completed_ms, step.completed_utc_ms, zone);
     const QString id = kStepRowPrefix + QString::number(index);
-    entries.append(
-        {step.endMs, (2 * index) + 1, index, {id, {time, cellOf(text), cellOf(step.user)}}});
+    entries.append({step.completed_ms,
+                    (2 * index) + 1,
+                    index,
+                    {id, {time, cellOf(text), cellOf(toQString(step.details.user))}}});
   }
 }
 
 /// Lists what the table omits.
 QList<TableRow> omissionRows(const LotDetails& details) {
   QStringList texts;
-  if (details.omittedNotes > 0) {
-    texts += tr("Older notes: %1; see cohort lots show").arg(details.omittedNotes);
+  if (details.omitted_notes > 0) {
+    texts += tr("Older notes: %1; see cohort lots show").arg(details.omitted_notes);
   }
   if (details.isIncomplete) texts += tr("Earlier steps are no longer available");
-  for (const MergedWafers& group : details.groups) {
+  for (const LotDetails::WaferGroup& group : details.wafer_groups) {
     texts += tr("Wafers merged from %1 have their own steps; select them in the slot map")
-                 .arg(group.lots.join(QStringLiteral(", ")));
+                 .arg(namesFrom(group.lots).join(QStringLiteral(", ")));
   }
   QList<TableRow> rows;
   for (const QString& text : std::as_const(texts)) {
@@ -71,13 +73,14 @@ QList<TableRow> omissionRows(const LotDetails& details) {
   return rows;
 }
 
-Cell waferValueCell(const MeasuredQuantity& quantity, const WaferValue& value) {
-  const bool isVerdict = !value.verdict.isEmpty();
-  const QString number = tr("%1 %2").arg(QString::number(value.value, 'g', 7), quantity.unit);
-  Cell cell = cellOf(isVerdict ? value.verdict : number.trimmed(), value.value);
+Cell waferValueCell(const scheduling::QuantityRow& quantity, const scheduling::ValueRow& value) {
+  const bool isVerdict = !value.verdict.empty();
+  const QString number =
+      tr("%1 %2").arg(QString::number(value.value, 'g', 7), toQString(quantity.unit));
+  Cell cell = cellOf(isVerdict ? toQString(value.verdict) : number.trimmed(), value.value);
   const bool isOutside = (quantity.low && value.value < *quantity.low) ||
                          (quantity.high && value.value > *quantity.high);
-  if (isVerdict ? value.verdict == u"fail" : isOutside) {
+  if (isVerdict ? value.verdict == "fail" : isOutside) {
     cell.mark = CellMark::kPriority2;
     cell.spoken = cell.tip = tr("%1, out of specification").arg(cell.text);
   }
@@ -87,15 +90,16 @@ Cell waferValueCell(const MeasuredQuantity& quantity, const WaferValue& value) {
 }  // namespace
 
 LotDetails historyOfWafers(const LotDetails& details, const QStringList& wafers) {
-  for (const MergedWafers& group : details.groups) {
-    const auto isInGroup = [&group](const QString& wafer) { return group.wafers.contains(wafer); };
+  for (const LotDetails::WaferGroup& group : details.wafer_groups) {
+    const QStringList merged = namesFrom(group.wafers);
+    const auto isInGroup = [&merged](const QString& wafer) { return merged.contains(wafer); };
     if (wafers.isEmpty() || !std::ranges::all_of(wafers, isInGroup)) continue;
     LotDetails history = details;
-    history.done = group.done;
+    history.history = group.history;
     history.notes = group.notes;
-    history.omittedNotes = group.omittedNotes;
-    history.isIncomplete = group.isIncomplete;
-    history.groups.clear();
+    history.omitted_notes = group.omitted_notes;
+    history.isIncomplete = group.incomplete;
+    history.wafer_groups.clear();
     return history;
   }
   return details;
@@ -109,17 +113,18 @@ QList<Column> waferHistoryColumns() {
 
 QList<TableRow> waferHistoryRows(const PlantState& state, const Lot& lot, const LotDetails& details,
                                  Zone zone) {
-  if (details.lot != lot.name) return {};
+  if (details.name() != lot.name) return {};
   QList<HistoryEntry> entries;
   addStepEntries(state, lot, details, zone, entries);
-  for (qsizetype index = 0; index < details.notes.size(); ++index) {
-    const LotNote& note = details.notes.at(index);
-    const QString id = QStringLiteral("note %1").arg(index + details.omittedNotes);
-    const Cell time = recordedTimeCell(state, note.atMs, note.utcMs, zone);
-    entries.append({note.atMs,
-                    2 * note.stepsBefore,
+  const QList<ListedNote> notes = listNotes(details);
+  for (qsizetype index = 0; index < notes.size(); ++index) {
+    const ListedNote& note = notes.at(index);
+    const QString id = QStringLiteral("note %1").arg(index + details.omitted_notes);
+    const Cell time = recordedTimeCell(state, note.at_ms, note.at_utc_ms, zone);
+    entries.append({note.at_ms,
+                    2 * note.history_size,
                     index,
-                    {id, {time, cellOf(noteText(note)), cellOf(note.user)}}});
+                    {id, {time, cellOf(noteText(note)), cellOf(toQString(note.details.user))}}});
   }
   std::ranges::sort(entries, [](const HistoryEntry& a, const HistoryEntry& b) {
     return std::tie(b.atMs, b.position, b.index) < std::tie(a.atMs, a.position, a.index);
@@ -129,20 +134,26 @@ QList<TableRow> waferHistoryRows(const PlantState& state, const Lot& lot, const 
   return rows;
 }
 
-const LotStepDone* stepOfRow(const LotDetails& details, const QString& id) {
+const scheduling::StepRow* stepOfRow(const LotDetails& details, const QString& id) {
   if (!id.startsWith(kStepRowPrefix)) return nullptr;
-  const qsizetype index = id.mid(kStepRowPrefix.size()).toLongLong();
-  return index < details.done.size() ? &details.done.at(index) : nullptr;
+  const std::size_t index = id.mid(kStepRowPrefix.size()).toULongLong();
+  return index < details.history.size() ? &details.history.at(index) : nullptr;
 }
 
-const LotStepDone* findJobRecord(const LotDetails& details, qint64 job) {
-  const auto own = std::ranges::find(details.done, job, &LotStepDone::job);
-  if (own != details.done.end()) return &*own;
-  for (const MergedWafers& group : details.groups) {
-    const auto merged = std::ranges::find(group.done, job, &LotStepDone::job);
-    if (merged != group.done.end()) return &*merged;
+const scheduling::StepRow* findJobRecord(const LotDetails& details, qint64 job) {
+  const auto own = std::ranges::find(details.history, job, &scheduling::StepRow::order);
+  if (own != details.history.end()) return &*own;
+  for (const LotDetails::WaferGroup& group : details.wafer_groups) {
+    const auto merged = std::ranges::find(group.history, job, &scheduling::StepRow::order);
+    if (merged != group.history.end()) return &*merged;
   }
   return nullptr;
+}
+
+bool isAbridged(const scheduling::StepRow& step) {
+  const auto lacksValues = [](const auto& values) { return values.omitted_values > 0; };
+  return step.details_omitted || lacksValues(step) ||
+         std::ranges::any_of(step.quantities, lacksValues);
 }
 
 QList<Column> waferValueColumns() {
@@ -153,30 +164,33 @@ QList<Column> waferValueColumns() {
           {tr("Limits"), QStringLiteral("limits"), false, 10}};
 }
 
-QList<TableRow> waferValueRows(const LotStepDone& step, const QStringList& wafers) {
+QList<TableRow> waferValueRows(const scheduling::StepRow& step, const QStringList& wafers) {
   QList<TableRow> rows;
-  const auto add = [&](const WaferValue& value, const QString& name, const Cell& result,
+  const auto add = [&](const scheduling::ValueRow& value, const QString& name, const Cell& result,
                        const QString& limits) {
+    const QString wafer = toQString(value.wafer);
     // A value without a wafer applies to the whole lot.
-    if (!wafers.isEmpty() && !value.wafer.isEmpty() && !wafers.contains(value.wafer)) return;
+    if (!wafers.isEmpty() && !wafer.isEmpty() && !wafers.contains(wafer)) return;
     const QString quantity = value.site == 0 ? name : tr("%1, site %2").arg(name).arg(value.site);
     rows.append({QString::number(rows.size()),
-                 {value.slot == 0 ? Cell() : numberCell(value.slot), cellOf(value.wafer),
+                 {value.slot == 0 ? Cell() : numberCell(value.slot), cellOf(wafer),
                   cellOf(quantity), result, cellOf(limits)}});
   };
-  for (const WaferValue& outcome : step.abnormalOutcomes) {
-    Cell result = cellOf(outcome.verdict);
+  for (const scheduling::OutcomeRow& outcome : step.wafer_outcomes) {
+    if (outcome.outcome == "processed") continue;
+    Cell result = cellOf(toQString(outcome.outcome));
     result.mark = CellMark::kPriority2;
-    add(outcome, tr("outcome"), result, {});
+    add({outcome.wafer, outcome.slot}, tr("outcome"), result, {});
   }
-  for (const MeasuredQuantity& quantity : step.quantities) {
+  for (const scheduling::QuantityRow& quantity : step.quantities) {
     const QString limits = limitsText(quantity.low, quantity.high, {}).trimmed();
-    for (const WaferValue& value : quantity.values) {
-      add(value, quantity.name, waferValueCell(quantity, value),
-          value.verdict.isEmpty() ? limits : QString());
+    for (const scheduling::ValueRow& value : quantity.values) {
+      add(value, toQString(quantity.name), waferValueCell(quantity, value),
+          value.verdict.empty() ? limits : QString());
     }
   }
-  for (const WaferValue& mean : step.waferMeans)
+  if (!step.quantities.empty()) return rows;
+  for (const scheduling::ValueRow& mean : step.wafer_values)
     add(mean, tr("mean"), waferValueCell({}, mean), {});
   return rows;
 }

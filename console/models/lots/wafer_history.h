@@ -16,12 +16,14 @@ QList<Column> waferHistoryColumns();
 QList<TableRow> waferHistoryRows(const PlantState& state, const Lot& lot, const LotDetails& details,
                                  Zone zone);
 /// Returns the step of a row of waferHistoryRows(), or null if the row is a note.
-const LotStepDone* stepOfRow(const LotDetails& details, const QString& id);
+const scheduling::StepRow* stepOfRow(const LotDetails& details, const QString& id);
 /// Returns the record of a job in the history of the lot or of its merged wafers, or null.
-const LotStepDone* findJobRecord(const LotDetails& details, qint64 job);
+const scheduling::StepRow* findJobRecord(const LotDetails& details, qint64 job);
+/// Returns true if the reply omitted some of the step's values; see LotDetailsQuery::job.
+bool isAbridged(const scheduling::StepRow& step);
 
 QList<Column> waferValueColumns();
 /// Lists the step's values and abnormal outcomes for the given wafers, or else for all wafers.
-QList<TableRow> waferValueRows(const LotStepDone& step, const QStringList& wafers);
+QList<TableRow> waferValueRows(const scheduling::StepRow& step, const QStringList& wafers);
 
 }  // namespace cohort::console

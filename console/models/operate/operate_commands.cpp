@@ -32,8 +32,8 @@ QString asSentence(const QString& text) {
 }
 
 /// Says how to continue with a lot that is held after an undo or abort.
-QString unresolvedAdvice(const OperateLot& lot) {
-  return lot.endedMs
+QString unresolvedAdvice(const scheduling::LotStep& lot) {
+  return lot.ended_ms
              ? tr("Correct the entries and tap Track out, or tap Not done if the step never ran.")
              : tr("Tap Track out only if the step was completed, or Not done to run it again.");
 }
@@ -45,15 +45,16 @@ bool OperateSession::canSend(CommandAction action) const {
   if (!isSettled || isOutdated() || !commandRefused(*state_, shell_, action).isEmpty())
     return false;
   if (action == CommandAction::kTrackIn) {
-    return isReadyForTrackIn() && std::ranges::all_of(data_.lots, &OperateLot::canTrackIn) &&
-           trackIn_.missing(data_.station, data_.lots).isEmpty();
+    return isReadyForTrackIn() && std::ranges::all_of(lots_, &scheduling::LotStep::can_track_in) &&
+           trackIn_.missing(station_, lots_).isEmpty();
   }
-  const OperateLot* const lot = singleLot();
+  const scheduling::LotStep* const lot = singleLot();
   if (lot == nullptr) return false;
-  if (action == CommandAction::kAbortStep) return lot->canAbort;
-  if (action == CommandAction::kUndoTrackOut) return lot->undoable.step != 0;
-  if (action == CommandAction::kResolveLot) return lot->canTrackOut && lot->isUnresolved;
-  return lot->canTrackOut && trackOuts_.last().second.values.missing().isEmpty() &&
+  if (action == CommandAction::kAbortStep) return lot->can_abort;
+  if (action == CommandAction::kUndoTrackOut) return lot->undoable_step != 0;
+  if (action == CommandAction::kResolveLot)
+    return lot->next_step.awaits_track_out && lot->is_unresolved;
+  return lot->next_step.awaits_track_out && trackOuts_.last().second.values.missing().isEmpty() &&
          stepEnd(*lot).problem.isEmpty();
 }
 
@@ -66,27 +67,27 @@ QString OperateSession::formatTime(qint64 plantMs) const {
 }
 
 /// Requires: the lot is the only selected one, and can be tracked out.
-StepEnd OperateSession::stepEnd(const OperateLot& lot) const {
+StepEnd OperateSession::stepEnd(const scheduling::LotStep& lot) const {
   return trackOuts_.last().second.end(*state_, lot, nowMs_, zone_);
 }
 
 void OperateSession::trackIn() {
   if (!canSend(CommandAction::kTrackIn)) return;
-  const OperateStation& tool = data_.station;
-  QString text = tool.isManual ? tr("Start processing %1 on %2, recipe %3.")
-                               : tr("Tracked in %1. %2 will start recipe %3 by itself.");
-  if (tool.isManual && !data_.lots.constFirst().values.isEmpty()) {
+  const scheduling::StationQueue& tool = station_;
+  QString text = tool.is_manual ? tr("Start processing %1 on %2, recipe %3.")
+                                : tr("Tracked in %1. %2 will start recipe %3 by itself.");
+  if (tool.is_manual && !lots_.front().next_step.values.empty()) {
     text += tr(" The track-out needs measurements.");
   }
-  send(trackIn_.draft(tool, data_.lots), {},
-       text.arg(lotNames_.join(QStringLiteral(", ")), tool.name,
-                data_.lots.constFirst().position.recipe));
+  send(trackIn_.draft(tool, lots_), {},
+       text.arg(lotNames_.join(QStringLiteral(", ")), toQString(tool.station),
+                toQString(lots_.front().recipe)));
 }
 
 void OperateSession::trackOut() {
   if (!canSend(CommandAction::kTrackOut)) return;
   const auto& [lot, entries] = trackOuts_.constLast();
-  const StepEnd end = stepEnd(data_.lots.constFirst());
+  const StepEnd end = stepEnd(lots_.front());
   const QString text = tr("Tracked out %1 from %2").arg(lot, stepName(entries.position));
   if (!end.utcMs) return send(entries.draft(lot, end), {}, tr("%1.").arg(text));
   send(entries.draft(lot, end), tr("End time entered on the Operate screen"),
@@ -95,30 +96,31 @@ void OperateSession::trackOut() {
 
 void OperateSession::abort(bool isNotStarted, const QString& reason) {
   if (!canSend(CommandAction::kAbortStep) || reason.isEmpty()) return;
-  const OperateLot& lot = data_.lots.constFirst();
+  const scheduling::LotStep& lot = lots_.front();
   send(abortDraft(lot, isNotStarted), reason,
-       tr("Aborted %1 of %2.").arg(stepName(lot.position), lot.name));
+       tr("Aborted %1 of %2.").arg(stepName(positionOf(lot)), nameOf(lot)));
 }
 
 void OperateSession::undo(const QString& reason) {
   if (!canSend(CommandAction::kUndoTrackOut) || reason.isEmpty()) return;
-  const OperateLot& lot = data_.lots.constFirst();
+  const scheduling::LotStep& lot = lots_.front();
   send(undoDraft(lot), reason,
-       tr("Undid the track-out of %1 from %2.").arg(lot.name, stepName(lot.undoable)));
+       tr("Undid the track-out of %1 from %2.").arg(nameOf(lot), stepName(undoableStep(lot))));
 }
 
 void OperateSession::resolveNotDone(const QString& reason) {
   if (!canSend(CommandAction::kResolveLot) || reason.isEmpty()) return;
-  const OperateLot& lot = data_.lots.constFirst();
-  send(draftOf(CommandAction::kResolveLot, lot.name, {{"not_done", std::string(catalog::kTrue)}}),
-       reason, tr("Recorded %1 of %2 as not done.").arg(stepName(lot.position), lot.name));
+  const scheduling::LotStep& lot = lots_.front();
+  send(
+      draftOf(CommandAction::kResolveLot, nameOf(lot), {{"not_done", std::string(catalog::kTrue)}}),
+      reason, tr("Recorded %1 of %2 as not done.").arg(stepName(positionOf(lot)), nameOf(lot)));
 }
 
 void OperateSession::send(CommandDraft draft, const QString& reason, const QString& confirmation) {
   draft.requestId =
       QRandomGenerator::system()->bounded(qint64{1}, std::numeric_limits<qint64>::max());
   pending_ = PendingCommand{draft, reason, confirmation, nowMs_, state_->linkChangedMs};
-  pending_->otherJobLots = data_.lots.constFirst().otherJobLots;
+  pending_->otherJobLots = namesFrom(lots_.front().other_job_lots);
   dismissMessage();
   submit_(draft, reason);
 }
@@ -174,7 +176,7 @@ void OperateSession::finishCommand(const CommandRecord& record) {
   // The lots of a batch are tracked out one by one.
   lotNames_ = {command.draft.target};
   remainingBatchLots_ = command.otherJobLots;
-  data_.lots = data_.lots.mid(0, 1);
+  if (lots_.size() > 1) lots_.resize(1);
   for (auto& [lot, entries] : trackOuts_) {
     if (lot == command.draft.target) entries.position = {};  // Discards them at the next reply.
   }
@@ -223,18 +225,18 @@ OperateMessage OperateSession::message() const {
 
 /// Returns the message that confirms a command, followed by what happens to the lot next.
 OperateMessage OperateSession::confirmation() const {
-  const OperateLot* const lot = singleLot();
+  const scheduling::LotStep* const lot = singleLot();
   if (lot == nullptr || !isDataCurrent_ || confirmedAction_ == CommandAction::kTrackIn) {
     return message_;
   }
-  QString next = tr("Next: %1 on %2.").arg(stepName(lot->position), allowedToolsText(*lot));
-  if (lot->position.recipe.isEmpty()) next = asSentence(lot->status);
-  if (!lot->hold.isEmpty()) next = tr("On hold: %1.").arg(lot->hold);
-  if (lot->canTrackOut) next = unresolvedAdvice(*lot);
+  QString next = tr("Next: %1 on %2.").arg(stepName(positionOf(*lot)), allowedToolsText(*lot));
+  if (lot->recipe.empty()) next = asSentence(toQString(lot->status));
+  if (!lot->hold.empty()) next = tr("On hold: %1.").arg(toQString(lot->hold));
+  if (lot->next_step.awaits_track_out) next = unresolvedAdvice(*lot);
   if (!remainingBatchLots_.isEmpty()) {
     next += tr(" Still in the tool: %1.").arg(remainingBatchLots_.join(QStringLiteral(", ")));
   }
-  const bool needsAttention = !lot->hold.isEmpty() || !remainingBatchLots_.isEmpty();
+  const bool needsAttention = !lot->hold.empty() || !remainingBatchLots_.isEmpty();
   return {needsAttention ? Tone::kWarning : message_.tone, joinSentences(message_.text, next)};
 }
 
@@ -243,66 +245,68 @@ OperateMessage OperateSession::guidance() const {
     return {Tone::kWarning, tr("Log in to track lots in and out.")};
   }
   if (!isDataCurrent_) return {Tone::kPrompt, tr("Loading…")};
-  if (data_.lots.isEmpty()) {
+  if (lots_.empty()) {
     return {Tone::kPrompt, stationName_.isEmpty() ? tr("Scan a tool or a lot.")
                                                   : tr("Scan a lot, or tap one in the list.")};
   }
-  const OperateLot* const lot = singleLot();
-  if (lot != nullptr && lot->canTrackOut) return trackOutGuidance(*lot);
+  const scheduling::LotStep* const lot = singleLot();
+  if (lot != nullptr && lot->next_step.awaits_track_out) return trackOutGuidance(*lot);
   if (lot != nullptr && !isReadyForTrackIn()) {
     return {Tone::kPrompt, lot->job
                                ? tr("%1 has a job at %2, which reports the end of the job itself.")
-                                     .arg(lot->name, lot->job->station)
+                                     .arg(nameOf(*lot), toQString(lot->job->station))
                                : asSentence(lotStatusText(*lot))};
   }
   return trackInGuidance();
 }
 
 OperateMessage OperateSession::trackInGuidance() const {
-  for (const OperateLot& lot : data_.lots) {
-    if (lot.hold.isEmpty()) continue;
+  for (const scheduling::LotStep& lot : lots_) {
+    if (lot.hold.empty()) continue;
     return {Tone::kError, tr("Cannot track in: %1. Ask an engineer.").arg(lotStatusText(lot))};
   }
   if (stationName_.isEmpty()) {
-    return {Tone::kPrompt, tr("Scan the tool: %1.").arg(allowedToolsText(data_.lots.first()))};
+    return {Tone::kPrompt, tr("Scan the tool: %1.").arg(allowedToolsText(lots_.front()))};
   }
   QString warnings;
-  for (const OperateLot& lot : data_.lots) {
-    if (!lot.canTrackIn) {
-      return {Tone::kError,
-              tr("Cannot track in: %1.").arg(lot.refusal.isEmpty() ? lot.status : lot.refusal)};
+  for (const scheduling::LotStep& lot : lots_) {
+    if (!lot.can_track_in) {
+      return {Tone::kError, tr("Cannot track in: %1.")
+                                .arg(toQString(lot.refusal.empty() ? lot.status : lot.refusal))};
     }
-    warnings = joinSentences(warnings, asSentence(lot.warning));
+    warnings = joinSentences(warnings, asSentence(toQString(lot.warning)));
   }
   const QString refusal = commandRefused(*state_, shell_, CommandAction::kTrackIn);
   if (!refusal.isEmpty()) return {Tone::kWarning, asSentence(refusal)};
-  const OperateLot& first = data_.lots.first();
-  QString next = trackIn_.missing(data_.station, data_.lots);
+  const scheduling::LotStep& first = lots_.front();
+  QString next = trackIn_.missing(station_, lots_);
   if (trackIn_.hasWrongMask(first)) return {Tone::kError, next};
-  if (const QStringList changed = trackIn_.materialsWithNewBatch(data_.lots); !changed.isEmpty()) {
+  if (const QStringList changed = trackIn_.materialsWithNewBatch(lots_); !changed.isEmpty()) {
     warnings = joinSentences(warnings,
                              tr("New batch of %1: check the ID.").arg(changed.join(tr(" and "))));
   }
   if (next.isEmpty()) {
-    next = data_.lots.size() < first.maxBatchLots
+    next = std::ssize(lots_) < first.max_batch_lots
                ? tr("Tap Track in, or scan another lot for the batch.")
                : tr("Tap Track in.");
-    if (trackIn_.mask != first.mask) {
-      next = tr("Scan mask %1 to check it, then tap Track in.").arg(first.mask);
+    if (trackIn_.mask != maskOf(first)) {
+      next = tr("Scan mask %1 to check it, then tap Track in.").arg(maskOf(first));
     }
   }
   return {warnings.isEmpty() ? Tone::kPrompt : Tone::kWarning, joinSentences(warnings, next)};
 }
 
-OperateMessage OperateSession::trackOutGuidance(const OperateLot& lot) const {
+OperateMessage OperateSession::trackOutGuidance(const scheduling::LotStep& lot) const {
   const QString refusal = commandRefused(*state_, shell_, CommandAction::kTrackOut);
   if (!refusal.isEmpty()) return {Tone::kWarning, asSentence(refusal)};
   const ValueSheet& values = trackOuts_.last().second.values;
   const StepEnd end = stepEnd(lot);
-  const bool isForgotten = lot.job && !stationName_.isEmpty() && lot.job->station != stationName_;
+  const bool isForgotten =
+      lot.job && !stationName_.isEmpty() && toQString(lot.job->station) != stationName_;
   QString warnings;
   if (isForgotten) {
-    warnings = tr("%1 has not been tracked out of %2.").arg(lot.name, lot.job->station);
+    warnings =
+        tr("%1 has not been tracked out of %2.").arg(nameOf(lot), toQString(lot.job->station));
   }
   if (const int violations = values.countViolations(); violations > 0) {
     const QString count = violations == 1 ? tr("1 value is") : tr("%1 values are").arg(violations);
@@ -313,7 +317,7 @@ OperateMessage OperateSession::trackOutGuidance(const OperateLot& lot) const {
     next = canChooseEnd() ? tr("If the step is done, tap when it ended, then Track out.")
                           : tr("If the step is done, tap Track out.");
   }
-  if (lot.isUnresolved) next = unresolvedAdvice(lot);
+  if (lot.is_unresolved) next = unresolvedAdvice(lot);
   if (end.utcMs) {
     next = tr("Tap Track out to record the end at %1.")
                .arg(formatTime(plantAtUtc(*state_, *end.utcMs)));
@@ -321,7 +325,7 @@ OperateMessage OperateSession::trackOutGuidance(const OperateLot& lot) const {
   QString missing = values.missing(cursor_);
   if (missing.isEmpty()) missing = end.problem;
   if (!missing.isEmpty()) {
-    next = lot.isUnresolved && !cursor_ && !lot.endedMs
+    next = lot.is_unresolved && !cursor_ && !lot.ended_ms
                ? joinSentences(unresolvedAdvice(lot), missing)
                : missing;
   }

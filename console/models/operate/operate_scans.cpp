@@ -20,19 +20,19 @@ QString scanKey() {
   return QStringLiteral("scan");
 }
 
-bool isToolOrLot(const ScanResult& result) {
-  return !result.station.isEmpty() || !result.lot.isEmpty();
+bool isToolOrLot(const scheduling::ScanMatch& result) {
+  return !result.station.empty() || !result.lot.empty();
 }
 
 /// Says what a scanned text is, such as "R-12 is a batch of Resist".
-QString describeScan(const QString& text, const ScanResult& result) {
-  if (!result.station.isEmpty()) return tr("%1 is a tool").arg(text);
-  if (text == result.lot) return tr("%1 is a lot").arg(text);
-  if (!result.lot.isEmpty()) return tr("%1 belongs to lot %2").arg(text, result.lot);
-  if (result.isMask) return tr("%1 is a mask").arg(text);
-  if (result.materials.isEmpty())
+QString describeScan(const QString& text, const scheduling::ScanMatch& result) {
+  if (!result.station.empty()) return tr("%1 is a tool").arg(text);
+  if (text == toQString(result.lot)) return tr("%1 is a lot").arg(text);
+  if (!result.lot.empty()) return tr("%1 belongs to lot %2").arg(text, toQString(result.lot));
+  if (result.is_mask) return tr("%1 is a mask").arg(text);
+  if (result.materials.empty())
     return tr("\"%1\" is not a known tool, lot, box or wafer").arg(text);
-  return tr("%1 is a batch of %2").arg(text, result.materials.join(tr(" and ")));
+  return tr("%1 is a batch of %2").arg(text, namesFrom(result.materials).join(tr(" and ")));
 }
 
 }  // namespace
@@ -90,30 +90,32 @@ void OperateSession::processNextScan() {
   requests_.want(scanKey(), ScanQuery{scans_.constFirst().text});
 }
 
-void OperateSession::takeScan(const ScanInput& input, const ScanResult& result) {
+void OperateSession::takeScan(const ScanInput& input, const scheduling::ScanMatch& result) {
   if (input.field == InputField::kBatch) return takeBatchField(input, result);
   if (input.field != InputField::kScan) return takeMisplacedScan(input, result);
   if (isToolOrLot(result)) return takeSelectionScan(input.text, result);
   if (isReadyForTrackIn()) return takeSupplyScan(input.text, result);
-  const OperateLot* const lot = singleLot();
-  if (lot != nullptr && lot->job && result.isMask && !lot->mask.isEmpty()) {
+  const scheduling::LotStep* const lot = singleLot();
+  if (lot != nullptr && lot->job && result.is_mask && !lot->next_step.mask.empty()) {
     return takeMaskScan(input.text);
   }
-  const bool isSupply = result.isMask || !result.materials.isEmpty();
+  const bool isSupply = result.is_mask || !result.materials.empty();
   const QString text = isSupply ? tr("%1. Scan it after the lot, before the track-in.") : tr("%1.");
   setMessage(Tone::kError, text.arg(describeScan(input.text, result)));
 }
 
-void OperateSession::takeSelectionScan(const QString& text, const ScanResult& result) {
-  if (!result.station.isEmpty()) return selectStation(result.station);
-  if (!result.isScrappedWafer) return selectLot(result.lot);
-  setMessage(Tone::kError, tr("Wafer %1 was scrapped from lot %2.").arg(text, result.lot));
+void OperateSession::takeSelectionScan(const QString& text, const scheduling::ScanMatch& result) {
+  if (!result.station.empty()) return selectStation(toQString(result.station));
+  if (!result.is_scrapped_wafer) return selectLot(toQString(result.lot));
+  setMessage(Tone::kError,
+             tr("Wafer %1 was scrapped from lot %2.").arg(text, toQString(result.lot)));
 }
 
 /// Takes a known ID out of the value cell or comment in which it has landed.
-void OperateSession::takeMisplacedScan(const ScanInput& input, const ScanResult& result) {
+void OperateSession::takeMisplacedScan(const ScanInput& input,
+                                       const scheduling::ScanMatch& result) {
   TrackOutEntries* const entries = trackOutEntries();
-  const bool isKnown = isToolOrLot(result) || result.isMask || !result.materials.isEmpty();
+  const bool isKnown = isToolOrLot(result) || result.is_mask || !result.materials.empty();
   if (entries == nullptr || !isKnown) return;
   const bool isValue = input.field == InputField::kValue;
   if (isValue && entries->values.text(input.cell) == input.textAfter) {
@@ -125,32 +127,32 @@ void OperateSession::takeMisplacedScan(const ScanInput& input, const ScanResult&
                            .arg(describeScan(input.text, result));
   if (!isToolOrLot(result)) return setMessage(Tone::kError, text);
   takeSelectionScan(input.text, result);
-  if (!result.isScrappedWafer) setMessage(Tone::kPrompt, text);
+  if (!result.is_scrapped_wafer) setMessage(Tone::kPrompt, text);
 }
 
 void OperateSession::takeMaskScan(const QString& text) {
-  const OperateLot& lot = data_.lots.constFirst();
+  const scheduling::LotStep& lot = lots_.front();
   if (!lot.job) trackIn_.mask = text;
-  if (text == lot.mask) return setMessage(Tone::kPrompt, tr("Mask %1 is correct.").arg(text));
+  if (text == maskOf(lot)) return setMessage(Tone::kPrompt, tr("Mask %1 is correct.").arg(text));
   if (!lot.job) return dismissMessage();  // The guidance reports it for as long as it blocks.
   setMessage(Tone::kError, tr("Wrong mask: %1. Lot %2 is tracked in with %3. Do not expose it.")
-                               .arg(text, lot.name, lot.mask));
+                               .arg(text, nameOf(lot), maskOf(lot)));
 }
 
 /// Takes a mask or a material batch before a track-in.
-void OperateSession::takeSupplyScan(const QString& text, const ScanResult& result) {
-  const QString mask = data_.lots.constFirst().mask;
+void OperateSession::takeSupplyScan(const QString& text, const scheduling::ScanMatch& result) {
+  const QString mask = maskOf(lots_.front());
   const QString what = describeScan(text, result);
-  if (!mask.isEmpty() && (result.isMask || text == mask)) return takeMaskScan(text);
-  if (result.isMask) return setMessage(Tone::kError, tr("%1, but this step uses none.").arg(what));
-  const QStringList materials = materialsOf(data_.lots);
+  if (!mask.isEmpty() && (result.is_mask || text == mask)) return takeMaskScan(text);
+  if (result.is_mask) return setMessage(Tone::kError, tr("%1, but this step uses none.").arg(what));
+  const QStringList materials = materialsOf(lots_);
   for (const QString& material : materials) {
     if (trackIn_.batches.value(material) == text) return setBatch(material, text);
   }
   for (const QString& material : materials) {
-    if (result.materials.contains(material)) return setBatch(material, text);
+    if (namesFrom(result.materials).contains(material)) return setBatch(material, text);
   }
-  if (!result.materials.isEmpty()) {
+  if (!result.materials.empty()) {
     const QString advice = materials.isEmpty()
                                ? QString()
                                : tr(" Scan the container of %1.").arg(materials.join(tr(" or ")));
@@ -166,18 +168,18 @@ void OperateSession::takeSupplyScan(const QString& text, const ScanResult& resul
   setMessage(Tone::kError, tr("%1.").arg(what));
 }
 
-void OperateSession::takeBatchField(const ScanInput& input, const ScanResult& result) {
+void OperateSession::takeBatchField(const ScanInput& input, const scheduling::ScanMatch& result) {
   if (!trackIn_.typedBatches.remove(input.material) || !isReadyForTrackIn()) return;
-  if (result.isMask && !data_.lots.constFirst().mask.isEmpty()) return takeMaskScan(input.text);
+  if (result.is_mask && !maskOf(lots_.front()).isEmpty()) return takeMaskScan(input.text);
   const QString what = describeScan(input.text, result);
-  if (result.isMask || isToolOrLot(result)) {
+  if (result.is_mask || isToolOrLot(result)) {
     return setMessage(
         Tone::kError,
         tr("%1, so it was not entered as the batch of %2.").arg(what, input.material));
   }
   setBatch(input.material, input.text);
   // Two materials can have the same batch ID, so the field accepts what the scan field refuses.
-  if (result.materials.isEmpty() || result.materials.contains(input.material)) return;
+  if (result.materials.empty() || namesFrom(result.materials).contains(input.material)) return;
   setMessage(
       Tone::kWarning,
       tr("%1. Track in only if the container of %2 has the same ID.").arg(what, input.material));

@@ -30,11 +30,11 @@ QString dataKey() {
 }
 
 /// Explains why a lot cannot join a batch, or returns an empty string if it can.
-QString batchObstacle(const QList<OperateLot>& batch, const OperateLot& lot) {
-  if (batch.first().position.recipe != lot.position.recipe) return tr("the recipes differ");
-  if (batch.size() < lot.maxBatchLots) return {};
-  return lot.maxBatchLots == 1 ? tr("the tool takes one lot at a time")
-                               : tr("the tool takes %1 lots at a time").arg(lot.maxBatchLots);
+QString batchObstacle(const SelectedLots& batch, const scheduling::LotStep& lot) {
+  if (batch.front().recipe != lot.recipe) return tr("the recipes differ");
+  if (std::ssize(batch) < lot.max_batch_lots) return {};
+  return lot.max_batch_lots == 1 ? tr("the tool takes one lot at a time")
+                                 : tr("the tool takes %1 lots at a time").arg(lot.max_batch_lots);
 }
 
 }  // namespace
@@ -71,8 +71,8 @@ void OperateSession::requestData() {
 bool OperateSession::take(const HistoryAnswer& answer) {
   const auto [key, query] = requests_.take(answer);
   if (key.isEmpty()) return false;
-  const auto* const result = std::get_if<ScanResult>(&answer.body);
-  const auto* const data = std::get_if<OperateData>(&answer.body);
+  const auto* const result = std::get_if<scheduling::ScanMatch>(&answer.body);
+  const auto* const data = std::get_if<scheduling::OperateView>(&answer.body);
   if (const auto* const scanned = std::get_if<ScanQuery>(&query)) {
     isScanRequested_ = false;
     if (result != nullptr && !scans_.isEmpty()) takeScan(scans_.takeFirst(), *result);
@@ -107,7 +107,7 @@ void OperateSession::selectStation(const QString& name) {
     return;
   }
   stationName_ = name;
-  data_.station = {};
+  station_ = {};
   if (isSelectionUsed()) return clearLots();
   pending_.reset();
   trackIn_.ports.clear();
@@ -136,7 +136,7 @@ void OperateSession::tapLot(const QString& name) {
   if (!beginSelection()) return;
   pending_.reset();
   lotNames_.removeAll(name);
-  data_.lots.removeIf([&name](const OperateLot& lot) { return lot.name == name; });
+  std::erase_if(lots_, [&name](const scheduling::LotStep& lot) { return nameOf(lot) == name; });
   dismissMessage();
   requestData();
 }
@@ -147,47 +147,50 @@ void OperateSession::clearLots() {
   lotNames_.clear();
   newLot_.clear();
   remainingBatchLots_.clear();
-  data_.lots.clear();
+  lots_.clear();
   trackIn_ = {};
   dismissMessage();
   requestData();
 }
 
-void OperateSession::takeData(OperateData data) {
+void OperateSession::takeData(scheduling::OperateView data) {
   if (isDataCurrent_ && !pending_) noteExternalChanges(data.lots);
-  if (!newLot_.isEmpty() && !data.lots.isEmpty()) placeNewLot(data.lots);
-  data_ = std::move(data);
+  if (!newLot_.isEmpty() && !data.lots.empty()) placeNewLot(data.lots);
+  station_ = std::move(data.station).value_or(scheduling::StationQueue());
+  lots_ = std::move(data.lots);
   isDataCurrent_ = true;
   updateTrackOutEntries();
 }
 
 /// Adds the last of `lots` to the batch that the others form, or selects it instead of them.
-void OperateSession::placeNewLot(QList<OperateLot>& lots) {
-  const OperateLot lot = lots.takeLast();
-  const bool mayJoin = !lots.isEmpty() && !isSelectionUsed() && lot.canTrackIn &&
-                       std::ranges::all_of(lots, &OperateLot::canTrackIn);
+void OperateSession::placeNewLot(SelectedLots& lots) {
+  const scheduling::LotStep lot = std::move(lots.back());
+  lots.pop_back();
+  const bool mayJoin = !lots.empty() && !isSelectionUsed() && lot.can_track_in &&
+                       std::ranges::all_of(lots, &scheduling::LotStep::can_track_in);
   const QString obstacle = mayJoin ? batchObstacle(lots, lot) : QString();
   if (!obstacle.isEmpty()) {
-    setMessage(Tone::kPrompt, tr("%1 replaces %2, because %3.")
-                                  .arg(lot.name, lotNames_.join(QStringLiteral(", ")), obstacle));
+    setMessage(Tone::kPrompt,
+               tr("%1 replaces %2, because %3.")
+                   .arg(nameOf(lot), lotNames_.join(QStringLiteral(", ")), obstacle));
   }
   if (!mayJoin || !obstacle.isEmpty()) {
     lots.clear();
     lotNames_.clear();
     trackIn_ = {};
   }
-  lots.append(lot);
+  lots.push_back(lot);
   lotNames_.append(std::exchange(newLot_, QString()));
   hasSentCommand_ = false;
   selectedMs_ = nowMs_;
 }
 
-void OperateSession::noteExternalChanges(const QList<OperateLot>& lots) {
-  for (qsizetype index = 0; index < std::min(lots.size(), data_.lots.size()); ++index) {
-    const OperateLot& before = data_.lots.at(index);
-    const OperateLot& lot = lots.at(index);
+void OperateSession::noteExternalChanges(const SelectedLots& lots) {
+  for (std::size_t index = 0; index < std::min(lots.size(), lots_.size()); ++index) {
+    const scheduling::LotStep& before = lots_.at(index);
+    const scheduling::LotStep& lot = lots.at(index);
     const bool isSameJob = before.job.has_value() == lot.job.has_value();
-    if (before.position == lot.position && isSameJob) continue;
+    if (positionOf(before) == positionOf(lot) && isSameJob) continue;
     ++externalChanges_;
     trackIn_ = {};
     hasSentCommand_ = true;
@@ -196,32 +199,32 @@ void OperateSession::noteExternalChanges(const QList<OperateLot>& lots) {
 }
 
 void OperateSession::updateTrackOutEntries() {
-  const OperateLot* const lot = singleLot();
-  if (lot == nullptr || !lot->canTrackOut) return;
+  const scheduling::LotStep* const lot = singleLot();
+  if (lot == nullptr || !lot->next_step.awaits_track_out) return;
   TrackOutEntries entries;
-  const auto isThisLot = [lot](const auto& each) { return each.first == lot->name; };
+  const auto isThisLot = [lot](const auto& each) { return each.first == nameOf(*lot); };
   const auto known = std::find_if(trackOuts_.cbegin(), trackOuts_.cend(), isThisLot);
-  const bool isKnown = known != trackOuts_.cend() && known->second.position == lot->position;
+  const bool isKnown = known != trackOuts_.cend() && known->second.position == positionOf(*lot);
   if (isKnown) entries = known->second;
-  entries.position = lot->position;
-  entries.values.setPlan(lot->values, lot->waferSlots);
-  if (!isKnown) entries.values.restore(lot->voidValues);
+  entries.position = positionOf(*lot);
+  entries.values.setPlan(lot->next_step.values, lot->wafer_slots);
+  if (!isKnown) entries.values.restore(lot->void_values);
   trackOuts_.removeIf(isThisLot);
-  trackOuts_.append({lot->name, entries});
+  trackOuts_.append({nameOf(*lot), entries});
   keepLast(trackOuts_, kMaxOpenSheets);
 }
 
-const OperateLot* OperateSession::singleLot() const {
-  return data_.lots.size() == 1 ? &data_.lots.first() : nullptr;
+const scheduling::LotStep* OperateSession::singleLot() const {
+  return lots_.size() == 1 ? &lots_.front() : nullptr;
 }
 
 /// Returns true if the selected lots wait for a track-in, even if it would be refused at the
 /// moment.
 bool OperateSession::isReadyForTrackIn() const {
-  const auto isWaiting = [](const OperateLot& lot) {
-    return !lot.position.recipe.isEmpty() && !lot.job && !lot.canTrackOut;
+  const auto isWaiting = [](const scheduling::LotStep& lot) {
+    return !lot.recipe.empty() && !lot.job && !lot.next_step.awaits_track_out;
   };
-  return !data_.lots.isEmpty() && std::ranges::all_of(data_.lots, isWaiting);
+  return !lots_.empty() && std::ranges::all_of(lots_, isWaiting);
 }
 
 TrackInEntries* OperateSession::trackInEntries() {
@@ -229,9 +232,9 @@ TrackInEntries* OperateSession::trackInEntries() {
 }
 
 TrackOutEntries* OperateSession::trackOutEntries() {
-  const OperateLot* const lot = singleLot();
-  const bool hasEntries = lot != nullptr && lot->canTrackOut && !trackOuts_.isEmpty() &&
-                          trackOuts_.last().first == lot->name;
+  const scheduling::LotStep* const lot = singleLot();
+  const bool hasEntries = lot != nullptr && lot->next_step.awaits_track_out &&
+                          !trackOuts_.isEmpty() && trackOuts_.last().first == nameOf(*lot);
   return hasEntries ? &trackOuts_.last().second : nullptr;
 }
 

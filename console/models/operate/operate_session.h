@@ -57,9 +57,9 @@ class OperateSession {
 
   const QString& stationName() const { return stationName_; }
   /// Returns the selected tool. Its name is empty until its data has arrived.
-  const OperateStation& station() const { return data_.station; }
+  const scheduling::StationQueue& station() const { return station_; }
   /// Returns the selected lots, as far as their data has arrived.
-  const QList<OperateLot>& lots() const { return data_.lots; }
+  const SelectedLots& lots() const { return lots_; }
   /// Returns the number of times that someone else has changed a selected lot.
   int externalChanges() const { return externalChanges_; }
   /// Returns true if the data may be out of date.
@@ -119,24 +119,24 @@ class OperateSession {
   bool beginSelection();
   void selectLot(const QString& name);
   void requestData();
-  void takeData(OperateData data);
-  void placeNewLot(QList<OperateLot>& lots);
-  void noteExternalChanges(const QList<OperateLot>& lots);
+  void takeData(scheduling::OperateView data);
+  void placeNewLot(SelectedLots& lots);
+  void noteExternalChanges(const SelectedLots& lots);
   void updateTrackOutEntries();
   bool isSelectionUsed() const;
   bool isReadyForTrackIn() const;
-  const OperateLot* singleLot() const;
+  const scheduling::LotStep* singleLot() const;
   void setMessage(OperateMessage::Tone tone, const QString& text);
 
   // Defined in operate_scans.cpp:
   void queueScan(const ScanInput& input);
   void processNextScan();
-  void takeScan(const ScanInput& input, const ScanResult& result);
-  void takeMisplacedScan(const ScanInput& input, const ScanResult& result);
-  void takeSelectionScan(const QString& text, const ScanResult& result);
-  void takeSupplyScan(const QString& text, const ScanResult& result);
+  void takeScan(const ScanInput& input, const scheduling::ScanMatch& result);
+  void takeMisplacedScan(const ScanInput& input, const scheduling::ScanMatch& result);
+  void takeSelectionScan(const QString& text, const scheduling::ScanMatch& result);
+  void takeSupplyScan(const QString& text, const scheduling::ScanMatch& result);
   void takeMaskScan(const QString& text);
-  void takeBatchField(const ScanInput& input, const ScanResult& result);
+  void takeBatchField(const ScanInput& input, const scheduling::ScanMatch& result);
   void setBatch(const QString& material, const QString& batch);
 
   // Defined in operate_commands.cpp:
@@ -146,9 +146,9 @@ class OperateSession {
   QString connectionProblem() const;
   OperateMessage guidance() const;
   OperateMessage trackInGuidance() const;
-  OperateMessage trackOutGuidance(const OperateLot& lot) const;
+  OperateMessage trackOutGuidance(const scheduling::LotStep& lot) const;
   OperateMessage confirmation() const;
-  StepEnd stepEnd(const OperateLot& lot) const;
+  StepEnd stepEnd(const scheduling::LotStep& lot) const;
 
   QuestionDesk requests_;
   Submit submit_;
@@ -168,7 +168,8 @@ class OperateSession {
   bool isScanRequested_ = false;  ///< True while the first of `scans_` is being looked up.
   std::optional<ValueCell> cursor_;
 
-  OperateData data_;
+  scheduling::StationQueue station_;
+  SelectedLots lots_;
   bool isDataCurrent_ = true;  ///< False from a change of selection or a command to the next reply.
   bool isDataRequested_ = false;
   qint64 requestedMs_ = 0;

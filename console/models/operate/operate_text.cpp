@@ -6,8 +6,10 @@
 
 #include "console/models/common/translate.h"
 #include "console/models/common/value_text.h"
+#include "console/models/operate/value_sheet.h"
 #include "console/models/state/plan_time.h"
 #include "console/models/stations/station_text.h"
+#include "services/catalog/causes.h"
 
 namespace cohort::console {
 
@@ -20,21 +22,21 @@ QString shortDurationText(qint64 ms) {
 /// Formats slots as ranges, such as "1–4, 6".
 QString slotRangesText(const WaferSlots& wafers) {
   QStringList ranges;
-  for (qsizetype first = 0; first < wafers.size();) {
-    qsizetype last = first;
-    while (last + 1 < wafers.size() && wafers.at(last + 1).first == wafers.at(last).first + 1) {
+  for (std::size_t first = 0; first < wafers.size();) {
+    std::size_t last = first;
+    while (last + 1 < wafers.size() && wafers.at(last + 1).slot == wafers.at(last).slot + 1) {
       ++last;
     }
-    ranges += QString::number(wafers.at(first).first);
-    if (last > first) ranges.last() += QStringLiteral("–%1").arg(wafers.at(last).first);
+    ranges += QString::number(wafers.at(first).slot);
+    if (last > first) ranges.last() += QStringLiteral("–%1").arg(wafers.at(last).slot);
     first = last + 1;
   }
   return ranges.join(QStringLiteral(", "));
 }
 
-QString jobStartText(const PlantState& state, const JobEntry& job, Zone zone) {
-  const QString since = tr("since %1").arg(planTimeText(state, job.sinceMs, zone));
-  return job.user.isEmpty() ? since : tr("%1, by %2").arg(since, job.user);
+QString jobStartText(const PlantState& state, const scheduling::RunningLot& job, Zone zone) {
+  const QString since = tr("since %1").arg(planTimeText(state, job.since_ms, zone));
+  return job.user.empty() ? since : tr("%1, by %2").arg(since, toQString(job.user));
 }
 
 QString queueTimeText(qint64 leftMs) {
@@ -45,26 +47,26 @@ QString queueTimeText(qint64 leftMs) {
 }  // namespace
 
 QString stepName(const StepPosition& position) {
-  return position.operation.isEmpty() ? tr("step %1").arg(position.step)
-                                      : tr("op %1").arg(position.operation);
+  return position.operation.empty() ? tr("step %1").arg(position.step)
+                                    : tr("op %1").arg(toQString(position.operation));
 }
 
 QString positionText(const StepPosition& position) {
-  return tr("%1, %2").arg(stepName(position), position.recipe);
+  return tr("%1, %2").arg(stepName(position), toQString(position.recipe));
 }
 
-QString allowedToolsText(const OperateLot& lot) {
+QString allowedToolsText(const scheduling::LotStep& lot) {
   constexpr qsizetype kMaxNamedTools = 4;
-  QStringList tools = lot.allowedTools.mid(0, kMaxNamedTools);
-  if (lot.allowedTools.size() > kMaxNamedTools) tools.last() = tr("others");
+  QStringList tools = namesFrom(lot.next_step.stations).mid(0, kMaxNamedTools);
+  if (std::ssize(lot.next_step.stations) > kMaxNamedTools) tools.last() = tr("others");
   if (tools.size() < 2) return tools.value(0, tr("no qualified tool"));
   const QString last = tools.takeLast();
   return tr("%1 or %2").arg(tools.join(QStringLiteral(", ")), last);
 }
 
-QString lotStatusText(const OperateLot& lot) {
-  if (lot.hold.isEmpty() || lot.job) return lot.status;
-  return tr("lot %1 is on hold: %2").arg(lot.name, lot.hold);
+QString lotStatusText(const scheduling::LotStep& lot) {
+  if (lot.hold.empty() || lot.job) return toQString(lot.status);
+  return tr("lot %1 is on hold: %2").arg(nameOf(lot), toQString(lot.hold));
 }
 
 QString withUnbrokenNames(QString text) {
@@ -73,76 +75,84 @@ QString withUnbrokenNames(QString text) {
   return text.replace(kInnerDash, QStringLiteral("\\1") + kWordJoiner);
 }
 
-QString lotsTitle(const QList<OperateLot>& lots) {
-  if (lots.isEmpty()) return {};
-  const StepPosition& position = lots.first().position;
+QString lotsTitle(const SelectedLots& lots) {
+  if (lots.empty()) return {};
+  const StepPosition position = positionOf(lots.front());
   QStringList names;
-  for (const OperateLot& lot : lots) names += lot.name;
-  if (position.recipe.isEmpty()) return names.first();
+  for (const scheduling::LotStep& lot : lots) names += nameOf(lot);
+  if (position.recipe.empty()) return names.first();
   return tr("%1 · %2").arg(names.join(QStringLiteral(" + ")),
-                           lots.size() == 1 ? positionText(position) : position.recipe);
+                           lots.size() == 1 ? positionText(position) : toQString(position.recipe));
 }
 
-QString lotFactsText(const PlantState& state, const OperateLot& lot, Zone zone) {
-  if (lot.position.recipe.isEmpty()) return withPlanTimes(state, lotStatusText(lot), zone);
-  QStringList facts{
-      lot.job ? tr("In process on %1 %2").arg(lot.job->station, jobStartText(state, *lot.job, zone))
-              : tr("Tool: %1").arg(allowedToolsText(lot))};
-  if (!lot.module.isEmpty()) facts += tr("Module: %1").arg(lot.module);
-  facts += tr("Product: %1").arg(lot.product);
-  facts += tr("Box: %1").arg(lot.box);
-  facts += tr("Slots: %1").arg(slotRangesText(lot.waferSlots));
-  if (lot.priority != u"normal") facts += tr("Priority: %1").arg(lot.priority);
-  if (lot.queueTimeLeftMs) facts += queueTimeText(*lot.queueTimeLeftMs);
+QString lotFactsText(const PlantState& state, const scheduling::LotStep& lot, Zone zone) {
+  if (lot.recipe.empty()) return withPlanTimes(state, lotStatusText(lot), zone);
+  QStringList facts{lot.job
+                        ? tr("In process on %1 %2")
+                              .arg(toQString(lot.job->station), jobStartText(state, *lot.job, zone))
+                        : tr("Tool: %1").arg(allowedToolsText(lot))};
+  if (!lot.next_step.module.empty()) facts += tr("Module: %1").arg(toQString(lot.next_step.module));
+  facts += tr("Product: %1").arg(toQString(lot.product));
+  facts += tr("Box: %1").arg(toQString(lot.box));
+  facts += tr("Slots: %1").arg(slotRangesText(lot.wafer_slots));
+  if (lot.priority != "normal") facts += tr("Priority: %1").arg(toQString(lot.priority));
+  if (lot.queue_time_left_ms) facts += queueTimeText(*lot.queue_time_left_ms);
   for (QString& fact : facts) fact.replace(u' ', QChar::Nbsp);  // Lines break only between facts.
   QString text = withUnbrokenNames(facts.join(QStringLiteral("  ·  ")));
-  if (lot.hold.isEmpty()) return text;
-  const QString hold = withPlanTimes(state, lot.hold, zone);
+  if (lot.hold.empty()) return text;
+  const QString hold = withPlanTimes(state, toQString(lot.hold), zone);
   return text + u'\n' + (lot.job ? tr("Hold after this step: %1") : tr("On hold: %1")).arg(hold);
 }
 
-QString instructionsText(const QList<OperateLot>& lots) {
-  if (lots.isEmpty()) return {};
-  const QString first = lots.first().instructions;
-  const auto isSame = [&first](const OperateLot& lot) { return lot.instructions == first; };
-  if (std::ranges::all_of(lots, isSame)) return first;
+QString instructionsText(const SelectedLots& lots) {
+  if (lots.empty()) return {};
+  const std::string& first = lots.front().next_step.instructions;
+  const auto isSame = [&first](const scheduling::LotStep& lot) {
+    return lot.next_step.instructions == first;
+  };
+  if (std::ranges::all_of(lots, isSame)) return toQString(first);
   QStringList parts;
-  for (const OperateLot& lot : lots) {
-    if (!lot.instructions.isEmpty()) parts += tr("%1: %2").arg(lot.name, lot.instructions);
+  for (const scheduling::LotStep& lot : lots) {
+    if (!lot.next_step.instructions.empty())
+      parts += tr("%1: %2").arg(nameOf(lot), toQString(lot.next_step.instructions));
   }
   return parts.join(u'\n');
 }
 
-QString plannedValueText(const PlannedValue& planned) {
-  if (planned.isPassFail) return planned.name;
-  QString limits = limitsText(planned.low, planned.high, planned.unit);
+QString plannedValueText(const scheduling::PlannedValueRow& planned) {
+  if (isPassFail(planned)) return toQString(planned.name);
+  QString limits = limitsText(planned.low, planned.high, toQString(planned.unit));
   if (limits.isEmpty()) {
-    limits = planned.unit.isEmpty() ? tr("no limits") : tr("%1, no limits").arg(planned.unit);
+    limits =
+        planned.unit.empty() ? tr("no limits") : tr("%1, no limits").arg(toQString(planned.unit));
   }
   if (planned.target) limits += tr(", target %1").arg(*planned.target, 0, 'g', 12);
-  return tr("%1: %2").arg(planned.name, limits);
+  return tr("%1: %2").arg(toQString(planned.name), limits);
 }
 
-QList<OperateRow> queueRows(const PlantState& state, const OperateStation& station, Zone zone) {
+QList<OperateRow> queueRows(const PlantState& state, const scheduling::StationQueue& station,
+                            Zone zone) {
   QList<OperateRow> rows;
-  for (const JobEntry& job : station.running) {
-    rows.append({.name = job.lot,
+  for (const scheduling::RunningLot& job : station.running) {
+    rows.append({.name = toQString(job.lot),
                  .status = tr("IN PROCESS"),
-                 .detail = positionText(job.position),
+                 .detail = positionText(positionOf(job)),
                  .note = jobStartText(state, job, zone)});
   }
-  for (const QueueEntry& lot : station.queue) {
-    OperateRow row{.name = lot.name,
-                   .status = tr("waiting %1").arg(shortDurationText(lot.waitMs)),
-                   .detail = positionText(lot.position)};
-    const bool isHeld = !lot.hold.isEmpty();
+  for (const scheduling::QueuedLot& lot : station.queue) {
+    OperateRow row{.name = nameOf(lot),
+                   .status = tr("waiting %1").arg(shortDurationText(lot.wait_ms)),
+                   .detail = positionText(positionOf(lot))};
+    const bool isHeld = !lot.hold.empty();
     if (isHeld) row.status = tr("ON HOLD");
-    const bool isHot = lot.priority != u"normal";
-    if (isHot) row.status = tr("%1, %2").arg(lot.priority.toUpper(), row.status);
-    if (lot.queueTimeLeftMs) row.note = queueTimeText(*lot.queueTimeLeftMs);
-    row.isBlocked = isHeld || (station.needsTrackIn && !lot.canTrackIn && !lot.isToolBusy);
-    if (row.isBlocked) row.note = withPlanTimes(state, isHeld ? lot.hold : lot.refusal, zone);
-    row.isUrgent = !row.isBlocked && (isHot || lot.queueTimeLeftMs);
+    const bool isHot = lot.priority != "normal";
+    if (isHot) row.status = tr("%1, %2").arg(toQString(lot.priority).toUpper(), row.status);
+    if (lot.queue_time_left_ms) row.note = queueTimeText(*lot.queue_time_left_ms);
+    const bool isToolBusy = lot.cause == services::catalog::cause::kStationBusy;
+    row.isBlocked = isHeld || (station.needs_track_in && !lot.can_track_in && !isToolBusy);
+    if (row.isBlocked)
+      row.note = withPlanTimes(state, toQString(isHeld ? lot.hold : lot.refusal), zone);
+    row.isUrgent = !row.isBlocked && (isHot || lot.queue_time_left_ms);
     rows.append(row);
   }
   return rows;
@@ -170,8 +180,8 @@ QList<OperateRow> toolRows(const PlantState& state, const QStringList& only,
   return (withLots + empty).mid(0, kMaxToolRows);
 }
 
-QString listNote(const PlantState& state, const QString& stationName, const OperateStation& station,
-                 qsizetype rows) {
+QString listNote(const PlantState& state, const QString& stationName,
+                 const scheduling::StationQueue& station, qsizetype rows) {
   if (stationName.isEmpty()) {
     if (rows == kMaxToolRows) return tr("To select another tool, scan or type its name.");
     const FabInfo& fab = state.plant.fab;
@@ -181,12 +191,13 @@ QString listNote(const PlantState& state, const QString& stationName, const Oper
       return tr("No matching tool needs a track-in.");
     return tr("No tool needs a track-in: jobs are dispatched automatically.");
   }
-  if (station.name.isEmpty()) return {};
+  if (station.station.empty()) return {};
   QStringList notes;
-  if (!station.reason.isEmpty()) notes += tr("Tool state: %1").arg(station.reason);
-  if (!station.needsTrackIn) notes += tr("This tool gets its jobs from automatic dispatch.");
-  if (station.queueLength == 0) notes += tr("No lots are waiting for this tool.");
-  const qsizetype omitted = station.queueLength - station.queue.size();
+  if (!station.state_reason.empty())
+    notes += tr("Tool state: %1").arg(toQString(station.state_reason));
+  if (!station.needs_track_in) notes += tr("This tool gets its jobs from automatic dispatch.");
+  if (station.total == 0) notes += tr("No lots are waiting for this tool.");
+  const qsizetype omitted = station.total - std::ssize(station.queue);
   if (omitted > 0) notes += tr("%1 more lots are waiting; scan one to select it.").arg(omitted);
   return notes.join(u'\n');
 }

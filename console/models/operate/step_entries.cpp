@@ -5,7 +5,6 @@
 #include "console/models/common/moment_input.h"
 #include "console/models/common/sample.h"
 #include "console/models/common/translate.h"
-#include "console/models/operate/operate_text.h"
 #include "console/models/state/plan_time.h"
 #include "services/catalog/calendar.h"
 
@@ -26,21 +25,23 @@ CommandDraft draftAtPosition(CommandAction action, const QString& lot,
 
 }  // namespace
 
-QStringList materialsOf(const QList<OperateLot>& lots) {
+QStringList materialsOf(const SelectedLots& lots) {
   QStringList materials;
-  for (const OperateLot& lot : lots) materials += lot.materials;
+  for (const scheduling::LotStep& lot : lots) materials += namesFrom(lot.next_step.materials);
   materials.removeDuplicates();
   return materials;
 }
 
-QString lastBatchOf(const QList<OperateLot>& lots, const QString& material) {
-  for (const OperateLot& lot : lots) {
-    if (lot.lastBatches.contains(material)) return lot.lastBatches.value(material);
+QString lastBatchOf(const SelectedLots& lots, const QString& material) {
+  for (const scheduling::LotStep& lot : lots) {
+    for (const scheduling::LotStep::Batch& batch : lot.last_batches) {
+      if (toQString(batch.material) == material) return toQString(batch.id);
+    }
   }
   return {};
 }
 
-QStringList TrackInEntries::materialsWithNewBatch(const QList<OperateLot>& lots) const {
+QStringList TrackInEntries::materialsWithNewBatch(const SelectedLots& lots) const {
   QStringList materials = materialsOf(lots);
   materials.removeIf([&](const QString& material) {
     return !batches.contains(material) || batches.value(material) == lastBatchOf(lots, material);
@@ -48,11 +49,11 @@ QStringList TrackInEntries::materialsWithNewBatch(const QList<OperateLot>& lots)
   return materials;
 }
 
-QString TrackInEntries::missing(const OperateStation& station,
-                                const QList<OperateLot>& lots) const {
-  if (const OperateLot& lot = lots.first(); hasWrongMask(lot)) {
+QString TrackInEntries::missing(const scheduling::StationQueue& station,
+                                const SelectedLots& lots) const {
+  if (const scheduling::LotStep& lot = lots.front(); hasWrongMask(lot)) {
     return tr("Wrong mask: %1. Track-in is blocked. Scan %2, the mask for %3, or tap Clear.")
-        .arg(mask, lot.mask, stepName(lot.position));
+        .arg(mask, maskOf(lot), stepName(positionOf(lot)));
   }
   for (const QString& material : materialsOf(lots)) {
     if (typedBatches.contains(material)) {
@@ -60,32 +61,32 @@ QString TrackInEntries::missing(const OperateStation& station,
     }
     if (!batches.contains(material)) return tr("Scan the batch of %1.").arg(material);
   }
-  for (const OperateLot& lot : lots) {
-    if (station.loadPorts > 0 && !ports.contains(lot.name)) {
-      return tr("Put lot %1 on a load port, and tap the port's number.").arg(lot.name);
+  for (const scheduling::LotStep& lot : lots) {
+    if (station.load_ports > 0 && !ports.contains(nameOf(lot))) {
+      return tr("Put lot %1 on a load port, and tap the port's number.").arg(nameOf(lot));
     }
-    if (lot.needsTravelerCheck && !checkedTravelers.contains(lot.name)) {
+    if (lot.needs_traveler_check && !checkedTravelers.contains(nameOf(lot))) {
       return tr("The plant has restarted. Compare lot %1 with its traveler, and confirm below.")
-          .arg(lot.name);
+          .arg(nameOf(lot));
     }
   }
   return {};
 }
 
-CommandDraft TrackInEntries::draft(const OperateStation& station,
-                                   const QList<OperateLot>& lots) const {
-  CommandDraft command = draftOf(CommandAction::kTrackIn, lots.first().name,
-                                 {{"station", station.name.toStdString()}});
+CommandDraft TrackInEntries::draft(const scheduling::StationQueue& station,
+                                   const SelectedLots& lots) const {
+  CommandDraft command =
+      draftOf(CommandAction::kTrackIn, nameOf(lots.front()), {{"station", station.station}});
   QStringList names;
   QStringList steps;
   QStringList passes;
   QStringList portNumbers;
-  for (const OperateLot& lot : lots) {
-    names += lot.name;
-    steps += QString::number(lot.position.step);
-    passes += QString::number(lot.position.pass);
-    if (station.loadPorts > 0) portNumbers += QString::number(ports.value(lot.name));
-    if (lot.needsTravelerCheck) command.arguments["traveler_checked"] = catalog::kTrue;
+  for (const scheduling::LotStep& lot : lots) {
+    names += nameOf(lot);
+    steps += QString::number(lot.step);
+    passes += QString::number(lot.pass);
+    if (station.load_ports > 0) portNumbers += QString::number(ports.value(nameOf(lot)));
+    if (lot.needs_traveler_check) command.arguments["traveler_checked"] = catalog::kTrue;
   }
   QStringList materials;
   for (const QString& material : materialsOf(lots)) {
@@ -100,15 +101,15 @@ CommandDraft TrackInEntries::draft(const OperateStation& station,
   return command;
 }
 
-StepEnd TrackOutEntries::end(const PlantState& state, const OperateLot& lot, qint64 nowMs,
+StepEnd TrackOutEntries::end(const PlantState& state, const scheduling::LotStep& lot, qint64 nowMs,
                              Zone zone) const {
   if (!hasDates(state)) return {};
   const QString typed = typedTime.trimmed();
   if (typed.isEmpty() && !minutesAgo) {
     // After an abort, the plant does not know when the step ended.
-    return {.problem = lot.job || lot.endedMs ? QString() : tr("Tap when the step ended.")};
+    return {.problem = lot.job || lot.ended_ms ? QString() : tr("Tap when the step ended.")};
   }
-  if (minutesAgo == 0 && lot.job && !lot.endedMs) return {};
+  if (minutesAgo == 0 && lot.job && !lot.ended_ms) return {};
   qint64 endMs = nowMs - minutesAgo.value_or(0) * kMinuteMs;
   if (!typed.isEmpty()) {
     const std::optional<qint64> ns = momentFrom(typed, nowMs * kNsPerMs, zone);
@@ -117,10 +118,10 @@ StepEnd TrackOutEntries::end(const PlantState& state, const OperateLot& lot, qin
     }
     endMs = *ns / kNsPerMs;
   }
-  const qint64 startMs = utcOfPlant(state, lot.startedMs);
+  const qint64 startMs = utcOfPlant(state, lot.started_ms);
   if (endMs > nowMs || endMs + kMinuteMs <= startMs) {
     return {.problem = tr("The end time must be between the track-in, at %1, and now.")
-                           .arg(planTimeText(state, lot.startedMs, zone))};
+                           .arg(planTimeText(state, lot.started_ms, zone))};
   }
   // A time without seconds may fall just before the track-in, and the plant rounds to seconds.
   constexpr qint64 kRoundingMarginMs = 2'000;
@@ -138,15 +139,15 @@ CommandDraft TrackOutEntries::draft(const QString& lot, const StepEnd& stepEnd) 
   return command;
 }
 
-CommandDraft abortDraft(const OperateLot& lot, bool isNotStarted) {
-  CommandDraft command = draftAtPosition(CommandAction::kAbortStep, lot.name, lot.position);
+CommandDraft abortDraft(const scheduling::LotStep& lot, bool isNotStarted) {
+  CommandDraft command = draftAtPosition(CommandAction::kAbortStep, nameOf(lot), positionOf(lot));
   if (isNotStarted) command.arguments["not_started"] = catalog::kTrue;
   return command;
 }
 
-CommandDraft undoDraft(const OperateLot& lot) {
-  return draftOf(CommandAction::kUndoTrackOut, lot.name,
-                 {{"step", std::to_string(lot.undoable.step)}});
+CommandDraft undoDraft(const scheduling::LotStep& lot) {
+  return draftOf(CommandAction::kUndoTrackOut, nameOf(lot),
+                 {{"step", std::to_string(lot.undoable_step)}});
 }
 
 }  // namespace cohort::console

@@ -2,15 +2,16 @@
 #pragma once
 
 #include "console/models/common/time_text.h"
+#include "console/models/operate/operate_text.h"
 #include "console/models/operate/value_sheet.h"
 #include "console/models/operations/command_draft.h"
 
 namespace cohort::console {
 
 /// Returns the materials whose batch IDs a track-in of these lots must supply.
-QStringList materialsOf(const QList<OperateLot>& lots);
+QStringList materialsOf(const SelectedLots& lots);
 /// Returns the batch ID that was used last for a material of these lots, or an empty string.
-QString lastBatchOf(const QList<OperateLot>& lots, const QString& material);
+QString lastBatchOf(const SelectedLots& lots, const QString& material);
 
 struct TrackInEntries {
   QMap<QString, QString> batches;  ///< Batch IDs, keyed by material.
@@ -21,13 +22,15 @@ struct TrackInEntries {
   QString mask;  ///< The mask that was scanned last, whether or not it is the right one.
   QStringList checkedTravelers;  ///< Lots whose travelers the operator has checked.
 
-  bool hasWrongMask(const OperateLot& lot) const { return !mask.isEmpty() && mask != lot.mask; }
+  bool hasWrongMask(const scheduling::LotStep& lot) const {
+    return !mask.isEmpty() && mask != maskOf(lot);
+  }
   /// Returns the materials whose batch differs from the one that was used last.
-  QStringList materialsWithNewBatch(const QList<OperateLot>& lots) const;
+  QStringList materialsWithNewBatch(const SelectedLots& lots) const;
   /// Says what the operator must enter next. Returns an empty string if nothing remains.
-  QString missing(const OperateStation& station, const QList<OperateLot>& lots) const;
+  QString missing(const scheduling::StationQueue& station, const SelectedLots& lots) const;
   /// Requires: `lots` is not empty.
-  CommandDraft draft(const OperateStation& station, const QList<OperateLot>& lots) const;
+  CommandDraft draft(const scheduling::StationQueue& station, const SelectedLots& lots) const;
 };
 
 /// The end of a step, as a track-out states it.
@@ -44,11 +47,12 @@ struct TrackOutEntries {
   std::optional<int> minutesAgo;
   QString typedTime;
 
-  StepEnd end(const PlantState& state, const OperateLot& lot, qint64 nowMs, Zone zone) const;
+  StepEnd end(const PlantState& state, const scheduling::LotStep& lot, qint64 nowMs,
+              Zone zone) const;
   CommandDraft draft(const QString& lot, const StepEnd& stepEnd) const;
 };
 
-CommandDraft abortDraft(const OperateLot& lot, bool isNotStarted);
-CommandDraft undoDraft(const OperateLot& lot);
+CommandDraft abortDraft(const scheduling::LotStep& lot, bool isNotStarted);
+CommandDraft undoDraft(const scheduling::LotStep& lot);
 
 }  // namespace cohort::console

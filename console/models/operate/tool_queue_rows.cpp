@@ -15,24 +15,26 @@ QList<Column> toolQueueColumns() {
           {tr("Status"), QStringLiteral("where"), false, 30}};
 }
 
-QList<TableRow> toolQueueRows(const PlantState& state, const OperateStation& tool, Zone zone) {
-  const StationState* const station = findStation(state, tool.name);
+QList<TableRow> toolQueueRows(const PlantState& state, const scheduling::StationQueue& tool,
+                              Zone zone) {
+  const StationState* const station = findStation(state, toQString(tool.station));
   const qsizetype rankedCount = station == nullptr ? 0 : station->waiting;
   const LotStatusFormatter statuses(state, zone);
   QList<TableRow> rows;
-  rows.reserve(tool.queue.size());
-  for (const QueueEntry& entry : tool.queue) {
+  rows.reserve(std::ssize(tool.queue));
+  for (const scheduling::QueuedLot& entry : tool.queue) {
+    const QString name = toQString(entry.lot);
     Cell rank = numberCell(rows.size() + 1);
-    if (rows.size() >= rankedCount || !entry.hold.isEmpty()) rank.text = QStringLiteral("–");
-    const Lot* const lot = findLot(state, entry.name);
-    QString status = lot == nullptr ? entry.hold : statuses.textOf(*lot);
+    if (rows.size() >= rankedCount || !entry.hold.empty()) rank.text = QStringLiteral("–");
+    const Lot* const lot = findLot(state, name);
+    QString status = lot == nullptr ? toQString(entry.hold) : statuses.textOf(*lot);
     // The area is the tool's, and the rank has its own column.
     const QueuePlace* const place = lot == nullptr ? nullptr : findQueuePlace(state, *lot);
     if (place != nullptr && place->position > 0) status = place->status;
-    rows.append(
-        {entry.name,
-         {rank, cellOf(entry.name),
-          cellOf(minutesText(int(entry.waitMs / kMinuteMs)), entry.waitMs), cellOf(status)}});
+    rows.append({name,
+                 {rank, cellOf(name),
+                  cellOf(minutesText(int(entry.wait_ms / kMinuteMs)), qint64{entry.wait_ms}),
+                  cellOf(status)}});
   }
   return rows;
 }

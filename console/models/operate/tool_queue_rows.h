@@ -11,6 +11,7 @@ namespace cohort::console {
 QList<Column> toolQueueColumns();
 /// Numbers the queued lots that the tool may run, in dispatch order. The family's other lots, such
 /// as held ones, follow without a number.
-QList<TableRow> toolQueueRows(const PlantState& state, const OperateStation& tool, Zone zone);
+QList<TableRow> toolQueueRows(const PlantState& state, const scheduling::StationQueue& tool,
+                              Zone zone);
 
 }  // namespace cohort::console

@@ -20,6 +20,10 @@ QString withDecimalPoint(const QString& text) {
 
 }  // namespace
 
+bool isPassFail(const scheduling::PlannedValueRow& planned) {
+  return planned.unit == "pass/fail";
+}
+
 std::optional<double> parseTypedNumber(const QString& text) {
   static const QRegularExpression kNumber(
       QStringLiteral("^[+-]?([0-9]+\\.?[0-9]*|\\.[0-9]+)([eE][+-]?[0-9]+)?$"));
@@ -32,16 +36,23 @@ std::optional<double> parseTypedNumber(const QString& text) {
   return value;
 }
 
-void ValueSheet::setPlan(const QList<PlannedValue>& plan, const WaferSlots& wafers) {
+void ValueSheet::setPlan(const std::vector<scheduling::PlannedValueRow>& plan,
+                         const WaferSlots& wafers) {
   plan_ = plan;
   wafers_ = wafers;
 }
 
-WaferSlots ValueSheet::measuredWafers(const PlannedValue& planned) const {
+const scheduling::PlannedValueRow* ValueSheet::findPlanned(const QString& quantity) const {
+  const auto planned =
+      std::ranges::find(plan_, quantity.toStdString(), &scheduling::PlannedValueRow::name);
+  return planned == plan_.end() ? nullptr : &*planned;
+}
+
+WaferSlots ValueSheet::measuredWafers(const scheduling::PlannedValueRow& planned) const {
   WaferSlots wafers = wafers_;
   if (!isSampled(planned)) return wafers;
-  const QList<int> chosen = chosenSlots_.value(planned.name);
-  wafers.removeIf([&chosen](const auto& wafer) { return !chosen.contains(wafer.first); });
+  const QList<int> chosen = chosenSlots_.value(toQString(planned.name));
+  std::erase_if(wafers, [&chosen](const auto& wafer) { return !chosen.contains(int(wafer.slot)); });
   return wafers;
 }
 
@@ -59,18 +70,19 @@ int ValueSheet::lastFilledSite(const QString& quantity, int slot) const {
   return last;
 }
 
-int ValueSheet::siteCount(const PlannedValue& planned, int slot) const {
-  if (planned.sites > 0) return planned.sites;
-  if (planned.isPassFail) return 1;
-  const int lines = lastFilledSite(planned.name, slot) / kSitesPerLine + 1;
+int ValueSheet::siteCount(const scheduling::PlannedValueRow& planned, int slot) const {
+  if (planned.sites > 0) return int(planned.sites);
+  if (isPassFail(planned)) return 1;
+  const int lines = lastFilledSite(toQString(planned.name), slot) / kSitesPerLine + 1;
   return std::min(lines * kSitesPerLine, kMaxTypedSites);
 }
 
-QList<ValueCell> ValueSheet::requiredCells(const PlannedValue& planned, int slot) const {
-  const int count =
-      planned.sites > 0 ? planned.sites : std::max(lastFilledSite(planned.name, slot), 1);
+QList<ValueCell> ValueSheet::requiredCells(const scheduling::PlannedValueRow& planned,
+                                           int slot) const {
+  const int count = planned.sites > 0 ? int(planned.sites)
+                                      : std::max(lastFilledSite(toQString(planned.name), slot), 1);
   QList<ValueCell> cells;
-  for (int site = 1; site <= count; ++site) cells.append({planned.name, slot, site});
+  for (int site = 1; site <= count; ++site) cells.append({toQString(planned.name), slot, site});
   return cells;
 }
 
@@ -79,20 +91,20 @@ void ValueSheet::setVerdict(const ValueCell& cell, bool passes) {
 }
 
 void ValueSheet::passRemaining(const QString& quantity) {
-  const auto planned = std::ranges::find(std::as_const(plan_), quantity, &PlannedValue::name);
-  if (planned == plan_.cend()) return;
+  const auto* const planned = findPlanned(quantity);
+  if (planned == nullptr) return;
   for (const auto& wafer : measuredWafers(*planned)) {
-    for (const ValueCell& cell : requiredCells(*planned, wafer.first)) {
+    for (const ValueCell& cell : requiredCells(*planned, int(wafer.slot))) {
       if (text(cell).isEmpty()) setVerdict(cell, true);
     }
   }
 }
 
 ValueStatus ValueSheet::status(const ValueCell& cell) const {
-  const auto planned = std::ranges::find(plan_, cell.quantity, &PlannedValue::name);
+  const auto* const planned = findPlanned(cell.quantity);
   const QString typed = text(cell).trimmed();
-  if (typed.isEmpty() || planned == plan_.cend()) return ValueStatus::kEmpty;
-  if (planned->isPassFail) {
+  if (typed.isEmpty() || planned == nullptr) return ValueStatus::kEmpty;
+  if (isPassFail(*planned)) {
     return typed == u"pass" ? ValueStatus::kWithinLimits : ValueStatus::kFailed;
   }
   const std::optional<double> value = parseTypedNumber(typed);
@@ -104,9 +116,9 @@ ValueStatus ValueSheet::status(const ValueCell& cell) const {
 
 int ValueSheet::countViolations() const {
   int count = 0;
-  for (const PlannedValue& planned : plan_) {
+  for (const scheduling::PlannedValueRow& planned : plan_) {
     for (const auto& wafer : measuredWafers(planned)) {
-      for (const ValueCell& cell : requiredCells(planned, wafer.first)) {
+      for (const ValueCell& cell : requiredCells(planned, int(wafer.slot))) {
         if (status(cell) > ValueStatus::kWithinLimits) ++count;
       }
     }
@@ -114,16 +126,15 @@ int ValueSheet::countViolations() const {
   return count;
 }
 
-void ValueSheet::restore(const QList<VoidValue>& values) {
+void ValueSheet::restore(const std::vector<scheduling::LotStep::Value>& values) {
   constexpr int kDigits = 15;
-  for (const VoidValue& value : values) {
-    const auto planned =
-        std::ranges::find(std::as_const(plan_), value.quantity, &PlannedValue::name);
-    if (planned == plan_.cend()) continue;  // A connected tool reported this quantity.
-    const ValueCell cell{value.quantity, value.slot, value.site};
+  for (const scheduling::LotStep::Value& value : values) {
+    const auto* const planned = findPlanned(toQString(value.name));
+    if (planned == nullptr) continue;  // A connected tool reported this quantity.
+    const ValueCell cell{toQString(value.name), int(value.slot), int(value.site)};
     if (!chosenSlots_.value(cell.quantity).contains(cell.slot))
       toggleWafer(cell.quantity, cell.slot);
-    if (planned->isPassFail) {
+    if (isPassFail(*planned)) {
       setVerdict(cell, value.value != 0);
     } else {
       setText(cell, QString::number(value.value, 'g', kDigits));
@@ -133,36 +144,37 @@ void ValueSheet::restore(const QList<VoidValue>& values) {
 
 QList<ValueCell> ValueSheet::incompleteCells() const {
   QList<ValueCell> cells;
-  for (const PlannedValue& planned : plan_) {
-    for (const auto& wafer : measuredWafers(planned)) cells += requiredCells(planned, wafer.first);
+  for (const scheduling::PlannedValueRow& planned : plan_) {
+    for (const auto& wafer : measuredWafers(planned))
+      cells += requiredCells(planned, int(wafer.slot));
   }
   cells.removeIf([this](const ValueCell& cell) { return status(cell) > ValueStatus::kInvalid; });
   return cells;
 }
 
 QString ValueSheet::placeText(const ValueCell& cell) const {
-  const auto planned = std::ranges::find(plan_, cell.quantity, &PlannedValue::name);
+  const auto* const planned = findPlanned(cell.quantity);
   const QString place = tr("%1 for slot %2").arg(cell.quantity, QString::number(cell.slot));
-  const bool hasSites = planned != plan_.cend() && siteCount(*planned, cell.slot) > 1;
+  const bool hasSites = planned != nullptr && siteCount(*planned, cell.slot) > 1;
   return hasSites ? place + tr(", site %1").arg(cell.site) : place;
 }
 
 QString ValueSheet::missing(const std::optional<ValueCell>& cursor) const {
   const QList<ValueCell> cells = incompleteCells();
   if (cursor && !cells.isEmpty()) return tr("Type %1, then press Enter.").arg(placeText(*cursor));
-  for (const PlannedValue& planned : plan_) {
-    const qsizetype chosen = measuredWafers(planned).size();
+  for (const scheduling::PlannedValueRow& planned : plan_) {
+    const qint64 chosen = std::ssize(measuredWafers(planned));
     if (chosen < planned.wafers) {
       return planned.wafers - chosen == 1
                  ? (chosen == 0 ? tr("Tap the slot of the wafer on which you measured %1.")
                                 : tr("Tap one more slot on which you measured %1."))
-                       .arg(planned.name)
+                       .arg(toQString(planned.name))
                  : tr("Tap the slots of the %1 wafers on which you measured %2.")
-                       .arg(QString::number(planned.wafers), planned.name);
+                       .arg(QString::number(planned.wafers), toQString(planned.name));
     }
-    if (cells.isEmpty() || cells.first().quantity != planned.name) continue;
+    if (cells.isEmpty() || cells.first().quantity != toQString(planned.name)) continue;
     const ValueCell& cell = cells.first();
-    if (planned.isPassFail) return tr("Tap Pass or Fail: %1.").arg(placeText(cell));
+    if (isPassFail(planned)) return tr("Tap Pass or Fail: %1.").arg(placeText(cell));
     return status(cell) == ValueStatus::kEmpty
                ? tr("Tap the cell of %1, and type its value.").arg(placeText(cell))
                : tr("Correct %1: \"%2\" is not a number.").arg(placeText(cell), text(cell));
@@ -172,14 +184,15 @@ QString ValueSheet::missing(const std::optional<ValueCell>& cursor) const {
 
 QStringList ValueSheet::items() const {
   QStringList items;
-  for (const PlannedValue& planned : plan_) {
+  for (const scheduling::PlannedValueRow& planned : plan_) {
     for (const auto& wafer : measuredWafers(planned)) {
       QStringList values;
-      for (const ValueCell& cell : requiredCells(planned, wafer.first)) {
+      for (const ValueCell& cell : requiredCells(planned, int(wafer.slot))) {
         values += withDecimalPoint(text(cell));
       }
-      items += QStringLiteral("%1@%2=%3")
-                   .arg(planned.name, QString::number(wafer.first), values.join(u','));
+      items +=
+          QStringLiteral("%1@%2=%3")
+              .arg(toQString(planned.name), QString::number(int(wafer.slot)), values.join(u','));
     }
   }
   return items;

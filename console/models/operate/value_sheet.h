@@ -8,6 +8,11 @@
 
 namespace cohort::console {
 
+/// Wafer IDs with their slots, sorted by slot.
+using WaferSlots = std::vector<scheduling::LotStep::Wafer>;
+
+/// Returns true if the quantity is a verdict instead of a number.
+bool isPassFail(const scheduling::PlannedValueRow& planned);
 /// Parses a number with a decimal point or a decimal comma, and without digit grouping.
 std::optional<double> parseTypedNumber(const QString& text);
 
@@ -29,18 +34,20 @@ class ValueSheet {
   static constexpr int kSitesPerLine = 5;
 
   /// Sets what is to be measured. The values that have been typed remain.
-  void setPlan(const QList<PlannedValue>& plan, const WaferSlots& wafers);
-  const QList<PlannedValue>& plan() const { return plan_; }
+  void setPlan(const std::vector<scheduling::PlannedValueRow>& plan, const WaferSlots& wafers);
+  const std::vector<scheduling::PlannedValueRow>& plan() const { return plan_; }
   const WaferSlots& wafers() const { return wafers_; }
 
   /// Returns true if only some wafers need values, so that the operator must choose them.
-  bool isSampled(const PlannedValue& planned) const { return planned.wafers < wafers_.size(); }
+  bool isSampled(const scheduling::PlannedValueRow& planned) const {
+    return planned.wafers < std::ssize(wafers_);
+  }
   /// Returns the wafers that need values: all of them, or the chosen ones.
-  WaferSlots measuredWafers(const PlannedValue& planned) const;
+  WaferSlots measuredWafers(const scheduling::PlannedValueRow& planned) const;
   void toggleWafer(const QString& quantity, int slot);
   /// Returns the number of cells to offer. If any number of sites is allowed, the count grows by a
   /// line as the cells fill up.
-  int siteCount(const PlannedValue& planned, int slot) const;
+  int siteCount(const scheduling::PlannedValueRow& planned, int slot) const;
 
   /// Returns a value as it was typed, or "pass" or "fail".
   QString text(const ValueCell& cell) const { return texts_.value(cell); }
@@ -50,7 +57,7 @@ class ValueSheet {
   void passRemaining(const QString& quantity);
 
   /// Enters the values of a track-out that was undone, and chooses their wafers.
-  void restore(const QList<VoidValue>& values);
+  void restore(const std::vector<scheduling::LotStep::Value>& values);
 
   ValueStatus status(const ValueCell& cell) const;
   /// Returns the number of values that are outside their limits or have failed.
@@ -64,12 +71,14 @@ class ValueSheet {
   QStringList items() const;
 
  private:
+  /// Returns null if the plan has no such quantity.
+  const scheduling::PlannedValueRow* findPlanned(const QString& quantity) const;
   /// Returns the cells of a wafer that must have a value.
-  QList<ValueCell> requiredCells(const PlannedValue& planned, int slot) const;
+  QList<ValueCell> requiredCells(const scheduling::PlannedValueRow& planned, int slot) const;
   QString placeText(const ValueCell& cell) const;
   int lastFilledSite(const QString& quantity, int slot) const;
 
-  QList<PlannedValue> plan_;
+  std::vector<scheduling::PlannedValueRow> plan_;
   WaferSlots wafers_;
   QMap<QString, QList<int>> chosenSlots_;  ///< Keyed by quantity.
   QMap<ValueCell, QString> texts_;

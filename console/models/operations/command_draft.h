@@ -1,6 +1,7 @@
 /// Commands that a user is preparing, and their descriptions in the catalog.
 #pragma once
 
+#include "console/models/common/replies.h"
 #include "console/models/state/plant_state.h"
 #include "services/catalog/arguments.h"
 
@@ -52,9 +53,5 @@ QList<const catalog::Command*> commandsFor(catalog::Target target);
 QString commandTitle(const catalog::Command& command, const QString& target);
 /// Returns the command's title without a target, such as "Hold lot".
 QString commandLabel(const catalog::Command& command);
-
-inline QString toQString(std::string_view text) {
-  return QString::fromUtf8(text.data(), qsizetype(text.size()));
-}
 
 }  // namespace cohort::console

@@ -135,10 +135,10 @@ QList<Choice> lotSteps(const PlantState& state, const Lot& lot, CommandAction ac
 
 QList<Choice> holdChoices(const LotDetails& details) {
   QList<Choice> choices;
-  for (const LotHold& hold : details.holds) {
-    choices +=
-        Choice{QString::number(hold.number),
-               hold.step == 0 ? hold.reason : tr("at S%1: %2").arg(hold.step).arg(hold.reason)};
+  for (const LotDetails::Hold& hold : details.holds) {
+    choices += Choice{QString::number(hold.hold),
+                      hold.step == 0 ? toQString(hold.reason)
+                                     : tr("at S%1: %2").arg(hold.step).arg(toQString(hold.reason))};
   }
   return choices;
 }
@@ -264,7 +264,9 @@ QList<Choice> choicesFor(const catalog::Command& form, const catalog::Field& fie
                          const PlantState& state, const CommandDraft& draft, const FormData& data) {
   QList<Choice> choices;
   if (field.type == FieldType::kSlots) {
-    for (const auto& [slot, wafer] : data.lot.wafers) choices += {QString::number(slot), wafer};
+    for (const auto& [slot, wafer] : data.lot.wafer_slots) {
+      choices += {QString::number(slot), toQString(wafer)};
+    }
     return choices;
   }
   choices = valuesFor(form, field, state, draft, data);

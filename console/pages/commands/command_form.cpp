@@ -132,7 +132,7 @@ void CommandForm::take(const HistoryAnswer& answer) {
   const auto [key, question] = requests_->take(answer);
   if (key.isEmpty()) return;
   const auto* const details = std::get_if<LotDetails>(&answer.body);
-  if (details != nullptr && details->lot == draft_->target) data_.lot = *details;
+  if (details != nullptr && details->name() == draft_->target) data_.lot = *details;
   if (const auto* const query = std::get_if<ObjectListQuery>(&question)) {
     const auto* const list = std::get_if<ObjectList>(&answer.body);
     data_.objects[query->kind] = list != nullptr ? list->objects : QList<Choice>();

@@ -87,23 +87,25 @@ void SlotMap::pickRange(int slot) {
   }
 }
 
-void SlotMap::setWafers(const QList<std::pair<int, QString>>& wafers,
-                        const QList<ScrappedWafer>& scraps) {
+void SlotMap::setWafers(const std::vector<LotDetails::Slot>& wafers,
+                        const std::vector<LotDetails::Scrap>& scraps) {
   if (wafers == wafers_ && scraps == scraps_) return;
   wafers_ = wafers;
   scraps_ = scraps;
   lastClickedSlot_ = 0;
   for (int slot = 1; slot <= kSlotCount; ++slot) {
     auto* const button = static_cast<SlotButton*>(buttons_.at(slot - 1));
-    const auto wafer = std::ranges::find(wafers, slot, &std::pair<int, QString>::first);
-    const auto scrap = std::ranges::find(scraps, slot, &ScrappedWafer::slot);
+    const auto wafer = std::ranges::find(wafers, slot, &LotDetails::Slot::slot);
+    const auto scrap = std::ranges::find(scraps, slot, &LotDetails::Scrap::slot);
     const bool isOccupied = wafer != wafers.end();
     const bool isScrapped = !isOccupied && scrap != scraps.end();
-    const QString id = isOccupied ? wafer->second : isScrapped ? scrap->wafer : QString();
+    const QString id = toQString(isOccupied   ? wafer->wafer
+                                 : isScrapped ? scrap->wafer
+                                              : std::string());
     if (!isOccupied || id != button->wafer()) button->setChecked(false);
     button->setWafer(id, isScrapped);
-    button->setEnabled(isOccupied || (wafers.isEmpty() && scraps.isEmpty()));
-    const QString tip = isScrapped ? tr("%1, scrapped: %2").arg(id, scrap->reason) : id;
+    button->setEnabled(isOccupied || (wafers.empty() && scraps.empty()));
+    const QString tip = isScrapped ? tr("%1, scrapped: %2").arg(id, toQString(scrap->reason)) : id;
     setTip(button, tip);
     button->setAccessibleDescription(tip);
   }

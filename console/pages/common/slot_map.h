@@ -19,8 +19,8 @@ class SlotMap : public QWidget {
 
   /// Sets the wafer ID of each occupied slot. A slot whose wafer changes is no longer picked. If
   /// the list is empty, the wafers are unknown and any slot can be picked.
-  void setWafers(const QList<std::pair<int, QString>>& wafers,
-                 const QList<ScrappedWafer>& scraps = {});
+  void setWafers(const std::vector<LotDetails::Slot>& wafers,
+                 const std::vector<LotDetails::Scrap>& scraps = {});
 
   /// Returns the picked slots in ascending order.
   QList<int> pickedSlots() const;
@@ -35,8 +35,8 @@ class SlotMap : public QWidget {
   void pickRange(int slot);
 
   QList<QToolButton*> buttons_;
-  QList<std::pair<int, QString>> wafers_;
-  QList<ScrappedWafer> scraps_;
+  std::vector<LotDetails::Slot> wafers_;
+  std::vector<LotDetails::Scrap> scraps_;
   int lastClickedSlot_ = 0;
 };
 

@@ -216,8 +216,8 @@ void ToolTabs::take(const HistoryAnswer& answer) {
     const auto* const log = std::get_if<ToolMessages>(&answer.body);
     log_ = log != nullptr ? std::optional(*log) : std::nullopt;
   } else if (isQueue) {
-    const auto* const data = std::get_if<OperateData>(&answer.body);
-    queue_ = data != nullptr ? std::optional(data->station) : std::nullopt;
+    const auto* const data = std::get_if<scheduling::OperateView>(&answer.body);
+    queue_ = data != nullptr ? data->station : std::nullopt;
   } else {
     const auto* const details = std::get_if<ToolDetails>(&answer.body);
     details_ = details != nullptr ? std::optional(*details) : std::nullopt;
@@ -266,7 +266,7 @@ void ToolTabs::showData() {
 }
 
 void ToolTabs::showQueue() {
-  const OperateStation tool = queue_.value_or(OperateStation());
+  const scheduling::StationQueue tool = queue_.value_or(scheduling::StationQueue());
   queueRows_.assign(toolQueueRows(*snapshot_.state, tool, snapshot_.zone));
   tables_.at(kQueue)->beat();
   showQueueHint();
@@ -274,16 +274,16 @@ void ToolTabs::showQueue() {
 
 /// Repeats the selected lot's status, which its column may cut off.
 void ToolTabs::showQueueHint() {
-  const OperateStation tool = queue_.value_or(OperateStation());
+  const scheduling::StationQueue tool = queue_.value_or(scheduling::StationQueue());
   QStringList hints;
   const QString lot = tables_.at(kQueue)->currentId();
   if (const int row = queueRows_.rowOf(lot); row >= 0) {
     hints += tr("%1: %2").arg(lot, queueRows_.textsAt(row).last());
   }
-  if (tool.queueLength > tool.queue.size()) {
-    hints += tr("Showing the first %1 of %2 lots.").arg(tool.queue.size()).arg(tool.queueLength);
+  if (tool.total > std::ssize(tool.queue)) {
+    hints += tr("Showing the first %1 of %2 lots.").arg(tool.queue.size()).arg(tool.total);
   }
-  if (!tool.queue.isEmpty()) hints += tr("Double-click a lot to open it.");
+  if (!tool.queue.empty()) hints += tr("Double-click a lot to open it.");
   queueHint_->setText(hints.join(u'\n'));
 }
 
@@ -312,19 +312,21 @@ MenuCommand ToolTabs::commandFor(CommandAction action) const {
   const ToolDetails details = details_.value_or(ToolDetails());
   if (action == kQualify || action == kDisqualify) {
     const QString recipe = tables_.at(kRecipes)->currentId();
-    const auto row = std::ranges::find(details.qualifications, recipe, &ToolQualification::recipe);
+    const auto row = std::ranges::find(details.station.qualifications, recipe.toStdString(),
+                                       &scheduling::StationDetail::Qualification::recipe);
     const CommandDraft draft = draftOf(action, tool_, {{"recipe", recipe.toStdString()}});
-    if (row == details.qualifications.end()) return {draft, tr("Select a recipe.")};
-    const QString status = row->isQualified ? tr("%1 is already qualified for %2.")
-                                            : tr("%1 is not qualified for %2.");
-    return {draft, unless(row->isQualified == (action == kDisqualify), status.arg(tool_, recipe))};
+    if (row == details.station.qualifications.end()) return {draft, tr("Select a recipe.")};
+    const QString status =
+        row->qualified ? tr("%1 is already qualified for %2.") : tr("%1 is not qualified for %2.");
+    return {draft, unless(row->qualified == (action == kDisqualify), status.arg(tool_, recipe))};
   }
   const QString material = tables_.at(kMaterials)->currentId();
   if (material.isEmpty()) return {draftOf(action, {}), tr("Select a material.")};
   if (action != kPlaceBottle) return {draftOf(action, material)};
-  const auto bottle = std::ranges::find(details.bottles, material, &ToolBottle::name);
+  const auto bottle = std::ranges::find(details.materials.bottles, material.toStdString(),
+                                        &scheduling::Materials::Bottle::bottle);
   return {draftOf(action, material, {{"station", tool_.toStdString()}}),
-          unless(bottle == details.bottles.end() || bottle->station != tool_,
+          unless(bottle == details.materials.bottles.end() || toQString(bottle->station) != tool_,
                  tr("%1 is already installed on %2.").arg(material, tool_))};
 }
 

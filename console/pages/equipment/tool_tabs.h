@@ -74,7 +74,7 @@ class ToolTabs : public QObject {
   qint64 polledMs_ = 0;
   std::optional<ToolDetails> details_;
   std::optional<ToolMessages> log_;
-  std::optional<OperateStation> queue_;
+  std::optional<scheduling::StationQueue> queue_;
   QString error_;  ///< Error of the current tab's last request.
   RowTable pmRows_;
   RowTable recipeRows_;

@@ -143,9 +143,11 @@ void LotPane::present(const Snapshot& snapshot, const Lot* lot, const LotDetails
   setTitle(lot == nullptr ? QString() : tr("Lot %1").arg(lot->name));
   if (lot == nullptr) return setEmptyText(tr("Select a lot to see its wafers, route and history."));
   const PlantState& state = *snapshot.state;
-  const bool known = details.lot == lot->name;
-  const LotDetails shown = known ? details : LotDetails{};
-  why_->setText(known ? withPlanTimes(state, details.why, snapshot.zone, details.userTexts)
+  const bool known = details.name() == lot->name;
+  const LotDetails none = {};
+  const LotDetails& shown = known ? details : none;
+  why_->setText(known ? withPlanTimes(state, toQString(details.why), snapshot.zone,
+                                      namesFrom(details.user_texts))
                       : LotStatusFormatter(state, snapshot.zone).textOf(*lot));
   const QStringList holds = holdLines(*lot, shown);
   holds_->setText(holds.join(QLatin1Char('\n')));
@@ -156,14 +158,14 @@ void LotPane::present(const Snapshot& snapshot, const Lot* lot, const LotDetails
   wafers_->setText(wafers.isEmpty() ? kindText(*lot) : tr("%1. %2").arg(kindText(*lot), wafers));
   route_->setSteps(snapshot.state, routeProgress(state, *lot, shown), snapshot.zone);
   route_->setStale(isStale(snapshot.shell));
+  const QList<ListedNote> notes = listNotes(shown);
   // An active hold is listed above already.
-  const bool hasNote =
-      !shown.notes.isEmpty() && (shown.notes.last().kind != u"hold" || holds.isEmpty());
-  lastNote_->setText(hasNote ? noteText(shown.notes.last()) : QString());
-  slotMap_->setWafers(shown.wafers, shown.scraps);
+  const bool hasNote = !notes.isEmpty() && (notes.last().kind != "hold" || holds.isEmpty());
+  lastNote_->setText(hasNote ? noteText(notes.last()) : QString());
+  slotMap_->setWafers(shown.wafer_slots, shown.scraps);
   // While the details load, the map keeps its place.
   slotMap_->setVisible(!snapshot.past && !state.recorded);
-  slotMap_->setEnabled(!shown.wafers.isEmpty());
+  slotMap_->setEnabled(!shown.wafer_slots.empty());
   showView();
   if (views_->currentIndex() == kHistory)
     history_->present(snapshot, *lot, shown, slotMap_->pickedWafers());

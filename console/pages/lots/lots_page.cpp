@@ -405,7 +405,8 @@ void LotsPage::refreshPane() {
   const Lot* const lot = selected();
   const bool live = !snapshot().past && lot != nullptr;
   if (live) requestDetails(*lot);
-  pane_->present(snapshot(), lot, live ? way_ : LotDetails{});
+  const LotDetails none = {};
+  pane_->present(snapshot(), lot, live ? way_ : none);
   refreshCommands({});
 }
 

@@ -36,10 +36,10 @@ void WaferHistoryView::present(const Snapshot& snapshot, const Lot& lot, const L
                                const QStringList& wafers) {
   const bool isLive = !snapshot.past && !snapshot.state->recorded;
   entryTable_->setEmptyText(!isLive ? tr("The history needs the live plant. See the Route tab.")
-                            : details.lot.isEmpty() ? tr("Loading…")
-                                                    : tr("No steps or notes yet."));
+                            : details.name().isEmpty() ? tr("Loading…")
+                                                       : tr("No steps or notes yet."));
   if (details == details_ && wafers == wafers_ && snapshot.zone == zone_) return;
-  const bool isOtherLot = details.lot != details_.lot;
+  const bool isOtherLot = details.name() != details_.name();
   details_ = details;
   wafers_ = wafers;
   zone_ = snapshot.zone;
@@ -60,14 +60,14 @@ void WaferHistoryView::showEntry() {
   const QString id = entryTable_->currentId();
   const int row = entries_.rowOf(id);
   QString text = row >= 0 ? entries_.cellAt(row, 1).text : QString();
-  if (row < 0 && !history_.done.isEmpty()) text = tr("Select a step to see its values.");
-  const LotStepDone* step = stepOfRow(history_, id);
-  if (step != nullptr && step->isAbridged && step->job != 0) {
-    const LotStepDone* const complete =
-        jobDetails_.lot == details_.lot ? findJobRecord(jobDetails_, step->job) : nullptr;
+  if (row < 0 && !history_.history.empty()) text = tr("Select a step to see its values.");
+  const scheduling::StepRow* step = stepOfRow(history_, id);
+  if (step != nullptr && isAbridged(*step) && step->order != 0) {
+    const scheduling::StepRow* const complete =
+        jobDetails_.name() == details_.name() ? findJobRecord(jobDetails_, step->order) : nullptr;
     if (complete == nullptr) {
       text += tr(" (loading the remaining values…)");
-      emit jobWanted(step->job);
+      emit jobWanted(step->order);
     } else {
       step = complete;
     }

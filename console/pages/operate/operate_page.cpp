@@ -201,7 +201,7 @@ bool OperatePage::escape() {
   if (snapshot().past) return false;
   const bool isEditing =
       currentPanel_ != lotPanel_ || window()->focusWidget() != scan_ || !scan_->text().isEmpty();
-  if (!isEditing && session_.lots().isEmpty()) return false;
+  if (!isEditing && session_.lots().empty()) return false;
   if (!isEditing) session_.clearLots();
   scan_->clear();
   focusMain();
@@ -263,18 +263,19 @@ void OperatePage::redraw() {
 }
 
 void OperatePage::showList() {
-  const OperateStation& station = session_.station();
-  const QList<OperateLot>& lots = session_.lots();
+  const scheduling::StationQueue& station = session_.station();
+  const SelectedLots& lots = session_.lots();
   const bool hasTool = !session_.stationName().isEmpty();
   const QString toolName = hasTool ? buttonText(session_.stationName()) : tr("No tool selected");
   const QString toolText =
-      station.state.isEmpty() ? toolName : tr("%1 · %2").arg(toolName, station.state);
+      station.state.empty() ? toolName : tr("%1 · %2").arg(toolName, toQString(station.state));
   if (!tool_->text().startsWith(toolName)) list_->verticalScrollBar()->setValue(0);
   tool_->setText(toolText);
   tool_->setEnabled(hasTool);
-  const QList<OperateRow> rows =
-      hasTool ? queueRows(state(), station, snapshot().zone)
-              : toolRows(state(), lots.value(0).allowedTools, snapshot().area);
+  const QStringList allowedTools =
+      lots.empty() ? QStringList() : namesFrom(lots.front().next_step.stations);
+  const QList<OperateRow> rows = hasTool ? queueRows(state(), station, snapshot().zone)
+                                         : toolRows(state(), allowedTools, snapshot().area);
   while (rows_.size() < rows.size()) {
     auto* const button = new RowButton(list_->widget());
     connect(button, &QPushButton::clicked, this, [this, button] {
@@ -292,8 +293,7 @@ void OperatePage::showList() {
     button->setVisible(index < rows.size());
     if (index >= rows.size()) continue;
     const OperateRow& row = rows.at(index);
-    const bool isSelected =
-        !row.isStation && std::ranges::count(lots, row.name, &OperateLot::name) > 0;
+    const bool isSelected = !row.isStation && std::ranges::count(lots, row.name, nameOf) > 0;
     button->setRow(row, isSelected, session_.isOutdated());
     button->setEnabled(user_->isEnabled());
   }
@@ -303,12 +303,12 @@ void OperatePage::showList() {
 }
 
 void OperatePage::showLot() {
-  const QList<OperateLot>& lots = session_.lots();
+  const SelectedLots& lots = session_.lots();
   QStringList facts;
-  for (const OperateLot& lot : lots) {
+  for (const scheduling::LotStep& lot : lots) {
     const QString text = lotFactsText(state(), lot, snapshot().zone);
-    facts +=
-        lots.size() == 1 ? text : tr("%1, %2:  %3").arg(lot.name, stepName(lot.position), text);
+    facts += lots.size() == 1 ? text
+                              : tr("%1, %2:  %3").arg(nameOf(lot), stepName(positionOf(lot)), text);
   }
   const QString heading = lotsTitle(lots);
   if (heading != lotTitle_->text()) panels_->verticalScrollBar()->setValue(0);
@@ -320,12 +320,12 @@ void OperatePage::showLot() {
 }
 
 void OperatePage::showActions() {
-  const qsizetype lots = session_.lots().size();
+  const qsizetype lots = std::ssize(session_.lots());
   const TrackOutEntries* const entries = session_.trackOutEntries();
   const bool willHold = entries != nullptr && entries->values.countViolations() > 0;
   trackIn_->setText(lots > 1 ? tr("Track in %1 lots").arg(lots) : tr("Track in"));
   trackOut_->setText(willHold ? tr("Track out and hold") : tr("Track out"));
-  const bool isUnresolved = entries != nullptr && session_.lots().first().isUnresolved;
+  const bool isUnresolved = entries != nullptr && session_.lots().front().is_unresolved;
   abort_->setVisible(!isUnresolved);
   notDone_->setVisible(isUnresolved);
   const bool showsLot = currentPanel_ == lotPanel_;

@@ -61,28 +61,29 @@ ReasonPanel::ReasonPanel(OperateSession* session, QWidget* parent)
 }
 
 void ReasonPanel::begin(CommandAction action) {
-  const OperateLot& lot = session_->lots().first();
+  const scheduling::LotStep& lot = session_->lots().front();
   const bool isAbort = action == CommandAction::kAbortStep;
   action_ = action;
-  lot_ = lot.name;
-  position_ = lot.position;
+  lot_ = nameOf(lot);
+  position_ = positionOf(lot);
   QStringList reasons;
   if (isAbort) {
-    heading_->setText(tr("Abort %1 of %2").arg(stepName(lot.position), lot.name));
+    heading_->setText(tr("Abort %1 of %2").arg(stepName(positionOf(lot)), nameOf(lot)));
     effect_->setText(
         tr("Not started: the wafers are untouched, and the lot returns to the "
            "queue.\nAbort and hold: the lot waits for an engineer's decision."));
     confirm_->setText(tr("Abort and hold"));
     reasons = {tr("Wrong lot"), tr("Wrong tool"), tr("Tool fault")};
   } else if (action == CommandAction::kUndoTrackOut) {
-    heading_->setText(tr("Undo the track-out of %1 from %2").arg(lot.name, stepName(lot.undoable)));
+    heading_->setText(
+        tr("Undo the track-out of %1 from %2").arg(nameOf(lot), stepName(undoableStep(lot))));
     effect_->setText(
         tr("The step's record is marked as void. The lot is held until you track it "
            "out again, or mark the step as not done."));
     confirm_->setText(tr("Undo track-out"));
     reasons = {tr("Wrong lot"), tr("Wrong value"), tr("Tracked out too early")};
   } else {
-    heading_->setText(tr("Mark %1 of %2 as not done").arg(stepName(lot.position), lot.name));
+    heading_->setText(tr("Mark %1 of %2 as not done").arg(stepName(positionOf(lot)), nameOf(lot)));
     effect_->setText(
         tr("The lot returns to the queue, and the whole step runs again. Check the "
            "wafers first. If they may be partly processed, ask an engineer."));
@@ -98,10 +99,10 @@ void ReasonPanel::begin(CommandAction action) {
 }
 
 bool ReasonPanel::present() {
-  const QList<OperateLot>& lots = session_->lots();
-  const bool isSame = lots.size() == 1 && lots.first().name == lot_ &&
-                      lots.first().position == position_ &&
-                      (action_ != CommandAction::kResolveLot || lots.first().isUnresolved);
+  const SelectedLots& lots = session_->lots();
+  const bool isSame = lots.size() == 1 && nameOf(lots.front()) == lot_ &&
+                      positionOf(lots.front()) == position_ &&
+                      (action_ != CommandAction::kResolveLot || lots.front().is_unresolved);
   const bool isReady = isSame && session_->canSend(action_) && !reason_->text().trimmed().isEmpty();
   notStarted_->setEnabled(isReady);
   confirm_->setEnabled(isReady);

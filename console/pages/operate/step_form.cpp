@@ -2,6 +2,7 @@
 
 #include <QGridLayout>
 #include <QVBoxLayout>
+#include <algorithm>
 #include <utility>
 
 #include "console/pages/common/label.h"
@@ -21,10 +22,10 @@ QString cellName(const ValueCell& cell) {
       .arg(cell.quantity, QString::number(cell.slot), QString::number(cell.site));
 }
 
-Label* makeWaferLabel(const std::pair<int, QString>& wafer, const QString& suffix,
+Label* makeWaferLabel(const scheduling::LotStep::Wafer& wafer, const QString& suffix,
                       QWidget* parent) {
-  const QString slot = QObject::tr("Slot %1").arg(wafer.first) + suffix;
-  Label* const label = makeTouchLabel(touchFont(16), parent, slot + u'\n' + wafer.second);
+  const QString slot = QObject::tr("Slot %1").arg(wafer.slot) + suffix;
+  Label* const label = makeTouchLabel(touchFont(16), parent, slot + u'\n' + toQString(wafer.id));
   label->setWordWrap(false);
   return label;
 }
@@ -47,24 +48,24 @@ TrackOutEntries& StepForm::trackOut() {
 
 QStringList StepForm::structure() const {
   QStringList parts;
-  for (const OperateLot& lot : session_->lots()) {
-    parts << lot.name << positionText(lot.position) << lot.mask << lot.materials
-          << QString::number(int(lot.needsTravelerCheck));
+  for (const scheduling::LotStep& lot : session_->lots()) {
+    parts << nameOf(lot) << positionText(positionOf(lot)) << maskOf(lot)
+          << namesFrom(lot.next_step.materials) << QString::number(int(lot.needs_traveler_check));
   }
   parts << session_->remainingBatchLots();
   if (session_->trackInEntries() != nullptr)
-    parts << QString::number(session_->station().loadPorts);
+    parts << QString::number(session_->station().load_ports);
   const TrackOutEntries* const entries = session_->trackOutEntries();
   if (entries == nullptr) return parts;
   const ValueSheet& sheet = entries->values;
   parts << QStringLiteral("track-out") << QString::number(int(session_->canChooseEnd()))
-        << QString::number(session_->lots().first().endedMs.value_or(0));
-  for (const auto& wafer : sheet.wafers()) parts << wafer.second;
-  for (const PlannedValue& planned : sheet.plan()) {
+        << QString::number(session_->lots().front().ended_ms.value_or(0));
+  for (const auto& wafer : sheet.wafers()) parts << toQString(wafer.id);
+  for (const scheduling::PlannedValueRow& planned : sheet.plan()) {
     parts << plannedValueText(planned) << QString::number(planned.wafers);
     for (const auto& wafer : sheet.measuredWafers(planned)) {
-      parts << QString::number(wafer.first)
-            << QString::number(sheet.siteCount(planned, wafer.first));
+      parts << QString::number(wafer.slot)
+            << QString::number(sheet.siteCount(planned, int(wafer.slot)));
     }
   }
   return parts;
@@ -157,7 +158,7 @@ TouchEdit* StepForm::makeField(const QString& name, std::function<QString()> rea
 
 void StepForm::addRemainingLotButtons() {
   const QStringList lots = session_->remainingBatchLots();
-  if (lots.isEmpty()) return;
+  if (lots.empty()) return;
   constexpr int kLotsPerLine = 3;
   addHeading(tr("Still in the tool"));
   QGridLayout* const grid = addGrid(kLotsPerLine);
@@ -193,13 +194,13 @@ void StepForm::addMaskRow(const QString& mask) {
 }
 
 void StepForm::addTrackInFields() {
-  const QList<OperateLot>& lots = session_->lots();
-  if (!lots.first().mask.isEmpty()) addMaskRow(lots.first().mask);
+  const SelectedLots& lots = session_->lots();
+  if (!maskOf(lots.front()).isEmpty()) addMaskRow(maskOf(lots.front()));
   QGridLayout* const grid = addGrid(kValueColumns);
   for (const QString& material : materialsOf(lots)) addMaterialField(material, grid);
-  for (const OperateLot& lot : lots) {
-    if (session_->station().loadPorts > 0) addPortButtons(lot.name);
-    if (lot.needsTravelerCheck) addTravelerButton(lot);
+  for (const scheduling::LotStep& lot : lots) {
+    if (session_->station().load_ports > 0) addPortButtons(nameOf(lot));
+    if (lot.needs_traveler_check) addTravelerButton(lot);
   }
 }
 
@@ -239,7 +240,7 @@ void StepForm::addMaterialField(const QString& material, QGridLayout* grid) {
 void StepForm::addPortButtons(const QString& lot) {
   addHeading(tr("Load port of %1").arg(lot));
   QGridLayout* const grid = addGrid(kValueColumns);
-  for (int port = 1; port <= session_->station().loadPorts; ++port) {
+  for (int port = 1; port <= session_->station().load_ports; ++port) {
     TouchButton* const button = makeChoice(
         tr("Port %1").arg(port), tr("%1 on port %2").arg(lot, QString::number(port)), false,
         [this, lot, port] { return trackIn().ports.value(lot) == port; },
@@ -248,11 +249,11 @@ void StepForm::addPortButtons(const QString& lot) {
   }
 }
 
-void StepForm::addTravelerButton(const OperateLot& lot) {
-  const QString name = lot.name;
+void StepForm::addTravelerButton(const scheduling::LotStep& lot) {
+  const QString name = nameOf(lot);
   box_->addWidget(makeChoice(
       tr("The traveler of %1 shows %2 as the first step not yet done")
-          .arg(name, stepName(lot.position)),
+          .arg(name, stepName(positionOf(lot))),
       tr("Traveler of %1 checked").arg(name), false,
       [this, name] { return trackIn().checkedTravelers.contains(name); },
       [this, name] {
@@ -262,19 +263,19 @@ void StepForm::addTravelerButton(const OperateLot& lot) {
 }
 
 void StepForm::addTrackOutFields(const ValueSheet& sheet) {
-  if (const QString mask = session_->lots().first().mask; !mask.isEmpty()) {
+  if (const QString mask = maskOf(session_->lots().front()); !mask.isEmpty()) {
     box_->addWidget(makeTouchLabel(touchFont(20, true), fields_, tr("Mask: %1").arg(mask)));
   }
-  for (const PlannedValue& planned : sheet.plan()) {
+  for (const scheduling::PlannedValueRow& planned : sheet.plan()) {
     addHeading(plannedValueText(planned));
     if (sheet.isSampled(planned)) addSlotButtons(sheet, planned);
-    if (planned.isPassFail) {
+    if (isPassFail(planned)) {
       addVerdictButtons(sheet, planned);
     } else {
       addNumberCells(sheet, planned);
     }
   }
-  if (session_->canChooseEnd()) addEndTimeRow(session_->lots().first());
+  if (session_->canChooseEnd()) addEndTimeRow(session_->lots().front());
   TouchEdit* const comment = makeField(
       tr("Comment"), [this] { return trackOut().comment; },
       [this](const QString& text) { trackOut().comment = text; });
@@ -287,13 +288,13 @@ void StepForm::addTrackOutFields(const ValueSheet& sheet) {
   box_->addWidget(comment);
 }
 
-void StepForm::addEndTimeRow(const OperateLot& lot) {
+void StepForm::addEndTimeRow(const scheduling::LotStep& lot) {
   QList<std::pair<QString, std::optional<int>>> choices = {
       {tr("Now"), 0}, {tr("15 min ago"), 15}, {tr("1 h ago"), 60}};
-  if (lot.endedMs) {
-    choices.prepend({tr("As recorded\n%1").arg(session_->formatTime(*lot.endedMs)), std::nullopt});
+  if (lot.ended_ms) {
+    choices.prepend({tr("As recorded\n%1").arg(session_->formatTime(*lot.ended_ms)), std::nullopt});
   }
-  const bool isRunning = lot.job && !lot.endedMs;
+  const bool isRunning = lot.job && !lot.ended_ms;
   QGridLayout* const grid = addGrid(kValueColumns);
   grid->addWidget(makeTouchLabel(touchFont(18, true), fields_, tr("Step ended")), 0, 0);
   int column = 1;
@@ -324,18 +325,18 @@ void StepForm::addEndTimeRow(const OperateLot& lot) {
   grid->addWidget(time, 0, column, 1, kValueColumns - column);
 }
 
-void StepForm::addSlotButtons(const ValueSheet& sheet, const PlannedValue& planned) {
+void StepForm::addSlotButtons(const ValueSheet& sheet, const scheduling::PlannedValueRow& planned) {
   QGridLayout* const grid = addGrid(kChoicesPerLine);
   const QString hint = tr("Measured slots\n(choose %1)").arg(planned.wafers);
   grid->addWidget(makeTouchLabel(touchFont(16), fields_, hint), 0, 0, 1, 2);
   int position = 2;
   for (const auto& wafer : sheet.wafers()) {
-    const ValueCell first{planned.name, wafer.first, 1};
+    const ValueCell first{toQString(planned.name), int(wafer.slot), 1};
     TouchButton* const button = makeChoice(
         QString::number(first.slot),
-        tr("%1 on slot %2").arg(planned.name, QString::number(first.slot)), false,
+        tr("%1 on slot %2").arg(toQString(planned.name), QString::number(first.slot)), false,
         [this, planned, wafer] {
-          return trackOut().values.measuredWafers(planned).contains(wafer);
+          return std::ranges::count(trackOut().values.measuredWafers(planned), wafer) > 0;
         },
         [this, first] { trackOut().values.toggleWafer(first.quantity, first.slot); });
     // This runs after the form has been rebuilt with the wafer's cells.
@@ -346,20 +347,20 @@ void StepForm::addSlotButtons(const ValueSheet& sheet, const PlannedValue& plann
   }
 }
 
-void StepForm::addNumberCells(const ValueSheet& sheet, const PlannedValue& planned) {
+void StepForm::addNumberCells(const ValueSheet& sheet, const scheduling::PlannedValueRow& planned) {
   QGridLayout* const grid = addGrid(kValueColumns);
   int row = -1;
   for (const auto& wafer : sheet.measuredWafers(planned)) {
-    const int sites = sheet.siteCount(planned, wafer.first);
+    const int sites = sheet.siteCount(planned, int(wafer.slot));
     grid->addWidget(makeWaferLabel(wafer, {}, fields_), row + 1, 0);
     for (int site = 1; site <= sites; ++site) {
-      const ValueCell cell{planned.name, wafer.first, site};
+      const ValueCell cell{toQString(planned.name), int(wafer.slot), site};
       TouchEdit* const edit = makeField(
           cellName(cell), [this, cell] { return trackOut().values.text(cell); },
           [this, cell](const QString& text) { trackOut().values.setText(cell, text); });
       edit->setMaxLength(kMaxValueLength);
       edit->setInputMethodHints(Qt::ImhFormattedNumbersOnly);
-      edit->setPlaceholderText(sites > 1 ? tr("site %1").arg(site) : planned.unit);
+      edit->setPlaceholderText(sites > 1 ? tr("site %1").arg(site) : toQString(planned.unit));
       updaters_.append([this, edit, cell] { edit->setStatus(trackOut().values.status(cell)); });
       connect(edit, &QLineEdit::returnPressed, this,
               [this, cell, edit] { enterValue(cell, *edit); });
@@ -391,10 +392,11 @@ void StepForm::focusIncompleteCell(const QString& quantity) {
   emit focusReleased();
 }
 
-void StepForm::addVerdictButtons(const ValueSheet& sheet, const PlannedValue& planned) {
+void StepForm::addVerdictButtons(const ValueSheet& sheet,
+                                 const scheduling::PlannedValueRow& planned) {
   const WaferSlots wafers = sheet.measuredWafers(planned);
   QGridLayout* const grid = addGrid(kValueColumns);
-  const QString quantity = planned.name;
+  const QString quantity = toQString(planned.name);
   constexpr int kColumnsPerVerdict = 3;
   int position = 0;
   if (wafers.size() > 1) {
@@ -405,9 +407,9 @@ void StepForm::addVerdictButtons(const ValueSheet& sheet, const PlannedValue& pl
     position = kValueColumns;
   }
   for (const auto& wafer : wafers) {
-    const int sites = sheet.siteCount(planned, wafer.first);
+    const int sites = sheet.siteCount(planned, int(wafer.slot));
     for (int site = 1; site <= sites; ++site, position += kColumnsPerVerdict) {
-      const ValueCell cell{quantity, wafer.first, site};
+      const ValueCell cell{quantity, int(wafer.slot), site};
       const int row = position / kValueColumns;
       const int column = position % kValueColumns;
       Label* const label =

@@ -42,12 +42,12 @@ class StepForm : public QWidget {
   void addTrackInFields();
   void addMaterialField(const QString& material, QGridLayout* grid);
   void addPortButtons(const QString& lot);
-  void addTravelerButton(const OperateLot& lot);
+  void addTravelerButton(const scheduling::LotStep& lot);
   void addTrackOutFields(const ValueSheet& sheet);
-  void addEndTimeRow(const OperateLot& lot);
-  void addSlotButtons(const ValueSheet& sheet, const PlannedValue& planned);
-  void addNumberCells(const ValueSheet& sheet, const PlannedValue& planned);
-  void addVerdictButtons(const ValueSheet& sheet, const PlannedValue& planned);
+  void addEndTimeRow(const scheduling::LotStep& lot);
+  void addSlotButtons(const ValueSheet& sheet, const scheduling::PlannedValueRow& planned);
+  void addNumberCells(const ValueSheet& sheet, const scheduling::PlannedValueRow& planned);
+  void addVerdictButtons(const ValueSheet& sheet, const scheduling::PlannedValueRow& planned);
   void addHeading(const QString& text);
   /// Adds a grid whose columns have equal widths.
   QGridLayout* addGrid(int columns);

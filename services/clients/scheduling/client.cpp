@@ -9,7 +9,6 @@
 #include "services/clients/operators/roles.h"
 #include "services/clients/operators/service_call.h"
 #include "services/clients/scheduling/api.h"
-#include "services/clients/scheduling/query_names.h"
 #include "services/clients/scheduling/trace/api.h"
 #include "services/plant_book/state/book_codec.h"
 #include "services/plant_book/types/limits.h"
@@ -163,7 +162,7 @@ std::uint32_t required_level(const Message& request) {
     return request.has(kOperationField) ? std::max(level, feature::kOperations.level) : level;
   }
   if (query == Foresight::kQuestion) return required_level(request.message("change"));
-  if (query == kOperateQuery || query == kScanQuery) {
+  if (query == OperateView::kQuestion || query == ScanMatch::kQuestion) {
     return feature::kManualJobs.level;
   }
   if (query == Trace::kQuestion || query == LotLocation::kQuestion) {

@@ -11,7 +11,7 @@
 #include "platform/base/result.h"
 #include "platform/client/process.h"
 #include "platform/task/task.h"
-#include "services/clients/scheduling/rows.h"
+#include "services/clients/scheduling/replies/api.h"
 
 namespace cohort::services::scheduling {
 

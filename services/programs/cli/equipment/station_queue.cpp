@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include "services/catalog/causes.h"
-#include "services/clients/scheduling/operate/api.h"
+#include "services/clients/scheduling/api.h"
 #include "services/programs/cli/command.h"
 #include "services/programs/cli/lots/scheduling_calls.h"
 #include "services/programs/cli/lots/spellings.h"

@@ -1,10 +1,10 @@
-/// Answers the queries of services/clients/scheduling/operate/api.h.
+/// Answers the queries of services/clients/scheduling/replies/operate.h.
 #pragma once
 
 #include <optional>
 #include <string>
 
-#include "services/clients/scheduling/operate/api.h"
+#include "services/clients/scheduling/api.h"
 #include "services/plant_book/plant_book.h"
 #include "services/running/scheduling/storage/lot_archive.h"
 

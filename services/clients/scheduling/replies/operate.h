@@ -1,5 +1,5 @@
-/// Client API for work at a tool: its dispatch list, a lot's current step, and scanned IDs
-/// (docs/guide/operate.md). All of it needs feature::kManualJobs.
+/// The replies for work at a tool: its dispatch list, a lot's current step, and scanned IDs
+/// (docs/guide/operate.md). All of it needs feature::kManualJobs. Part of api.h.
 #pragma once
 
 #include <cstdint>
@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "services/clients/scheduling/api.h"
-#include "services/clients/scheduling/query_names.h"
+#include "services/clients/scheduling/replies/history_rows.h"
+#include "services/clients/scheduling/replies/lists.h"
 
 namespace cohort::services::scheduling {
 
@@ -97,6 +97,7 @@ struct LotStep : QueuedLot {
   struct Wafer {
     std::int64_t slot = 0;
     std::string id;
+    bool operator==(const Wafer&) const = default;
     static void fields(auto& io, auto& x) { io("slot", x.slot), io("wafer", x.id); }
   };
   struct Batch {
@@ -145,7 +146,7 @@ struct LotStep : QueuedLot {
 
 /// A station and some lots at one moment. The reply shows only commands that are on disk.
 struct OperateView {
-  static constexpr const char* kQuestion = kOperateQuery;
+  static constexpr const char* kQuestion = "operate";
   struct Question : Page {
     std::string station = {};            ///< May be empty.
     std::vector<std::string> lots = {};  ///< At most stations::limits::kLotsPerJob + 1.
@@ -165,7 +166,7 @@ struct OperateView {
 /// The object that a scanned text names: a station, lot, box or wafer, tried in that order, or else
 /// a mask or a material batch.
 struct ScanMatch {
-  static constexpr const char* kQuestion = kScanQuery;
+  static constexpr const char* kQuestion = "scan";
   struct Question {
     std::string text;
     static void fields(auto& io, auto& x) { io("text", x.text); }

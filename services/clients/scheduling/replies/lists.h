@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "services/clients/scheduling/rows.h"
+#include "services/clients/scheduling/replies/rows.h"
 
 namespace cohort::services::scheduling {
 
