@@ -32,9 +32,9 @@ inline constexpr StrictRule kPauseAfterRestore{2027};
 }  // namespace strict
 
 /// The features of a level, and the strict rules of an edition.
-class RuleSet : public FeatureSet {
+class ActiveRules : public FeatureSet {
  public:
-  constexpr RuleSet(std::int64_t level, std::uint16_t edition)
+  constexpr ActiveRules(std::int64_t level, std::uint16_t edition)
       : FeatureSet(level), edition_(edition) {}
 
   using FeatureSet::has;

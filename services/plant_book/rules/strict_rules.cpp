@@ -7,7 +7,7 @@
 namespace cohort::services::dispatch {
 
 void warn_about_edition(Change& change, StrictRule rule, const Result<void>& check) {
-  const RuleSet rules = change.book.rules();
+  const ActiveRules rules = change.book.rules();
   if (check || rules.has(rule) || !rules.has(feature::kEditions)) return;
   std::string& warning = change.applied.edition_warning;
   warning +=

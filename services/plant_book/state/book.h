@@ -268,7 +268,7 @@ struct Book {
   bool operator==(const Book&) const = default;
 
   /// Returns the rule set that the book follows at its level and edition.
-  RuleSet rules() const { return {level, model.edition}; }
+  ActiveRules rules() const { return {level, model.edition}; }
 
   /// Null: there is none of this name.
   const Lot* lot(std::string_view id) const;
