@@ -85,8 +85,10 @@ class SlotEditor : public TextEditor {
   QWidget* widget() const override { return panel_; }
 
   void setChoices(const QList<Choice>& choices) override {
-    QList<std::pair<int, QString>> wafers;
-    for (const Choice& choice : choices) wafers.append({choice.value.toInt(), choice.text});
+    std::vector<LotDetails::Slot> wafers;
+    for (const Choice& choice : choices) {
+      wafers.push_back({choice.value.toInt(), choice.text.toStdString()});
+    }
     map_->setWafers(wafers);
     copyTextToMap();
   }
