@@ -56,11 +56,6 @@ void visit(A& a, MissedEvents& v) {
   a("finished", v.finished), a("commands", v.commands);
 }
 template <typename A>
-void visit(A& a, NewsRow& v) {
-  a("number", v.number), a("posted", v.atMs), a("subject", v.subject);
-  a("poster", v.poster), a("fields", v.fields), a("alarms", v.alarms);
-}
-template <typename A>
 void visit(A& a, AlarmRaise& v) {
   a("alarm", v.name), a("priority", v.priority), a("at_ms", v.atMs);
 }

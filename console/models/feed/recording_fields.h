@@ -82,9 +82,13 @@ void visit(A& a, GroupChange& v) {
   a("members", v.members), a("departed", v.departed);
 }
 template <typename A>
+void visit(A& a, NewsRow& v) {
+  a("number", v.number), a("posted", v.atMs), a("subject", v.subject);
+  a("poster", v.poster), a("fields", v.fields), a("alarms", v.alarms);
+}
+template <typename A>
 void visit(A& a, NewsItem& v) {
-  a("number", v.row.number), a("posted", v.row.atMs), a("subject", v.row.subject);
-  a("poster", v.row.poster), a("fields", v.row.fields);
+  visit(a, v.row);
 }
 template <typename A>
 void visit(A& a, Lot& v) {
