@@ -71,11 +71,11 @@ add_test(NAME plant_sim_manual COMMAND cohort-plant-sim run --seed 20000001 --co
 add_test(NAME plant_sim_wafers COMMAND cohort-plant-sim run --with wafer-faults --seed 31000001 --count 6 --keep-going)
 add_test(NAME plant_sim_tool_access COMMAND cohort-plant-sim run --seed 30000001 --count 4 --with dialects abort-job --keep-going)
 add_test(NAME plant_sim_editions COMMAND cohort-plant-sim run --seed 50000001 --count 12 --keep-going)
-add_test(NAME plant_sim_mixed COMMAND cohort-plant-sim run --seed 40500009 --count 8 --keep-going)
+add_test(NAME plant_sim_mixed COMMAND cohort-plant-sim run --seed 50500009 --count 8 --keep-going)
 set(seed_tests mixed editions wafers sessions manual tool_access seeds upgrades batched rules litho dialects charts records)
 list(TRANSFORM seed_tests PREPEND plant_sim_)
-# Seeds from 40,500,001 draw from all features (scenario.h).
-add_test(NAME plant_sim_sample COMMAND cohort-plant-sim run --seed 40500001 --count 8 --keep-going)
+# Seeds from 50,500,001 draw from all features (scenario.h).
+add_test(NAME plant_sim_sample COMMAND cohort-plant-sim run --seed 50500001 --count 8 --keep-going)
 set_tests_properties(${seed_tests} plant_sim_sample PROPERTIES LABELS sim TIMEOUT 1200 PROCESSORS 2)
 cohort_move_to_second_tier(plant-seeds ${seed_tests})
 
