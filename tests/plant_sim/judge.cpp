@@ -75,7 +75,7 @@ std::uint64_t Judge::on_command(const GeneratedCommand& sent) {
     excuse(book.orders.at(withdraw->order).station);
   }
   const std::uint64_t id = commands_.on_command(generated, book);
-  pending_.emplace(id, generated);
+  pending_.emplace(id, sent);  // An approval is for the command as it was sent.
   reroutes_.on_command(id, command, book);
   authorizations_.on_command(id, generated, book);
   wafers_.on_command(id, command, book);
