@@ -59,6 +59,7 @@ class FirstUse(unittest.TestCase):
                 ("history plot pressure --file=deploy/config/etch-log.csv", "cohort-logs", 0),
                 (f"charts plot Pressure {LOG} --timeout 5", "cohort-logs", 0),
                 ("history compare --file missing.csv", "cohort-logs", 1),
+                (f"history compare {LOG} --min-limit nan", "cohort-logs", 2),
                 ("history compare --help", "cohort-logs", 0),
                 (f"simulate {FAB} --weeks 4 --seeds 2 --json", "cohort-models", 0),
                 ("simulate --days x", "cohort-models", 2),
@@ -91,6 +92,19 @@ class FirstUse(unittest.TestCase):
         self.assertIn("tools 2", self.run_line("our flow.csv"))
         self.assertEqual(self.take_targets(), ["cohort-models", "cohort-line", "cohort-console"])
         self.assertIn("already matches the sheets", self.run_line("our flow.csv"))
+
+    def test_line_applies_changed_sheets_only_if_confirmed(self):
+        sheet, file = self.folder / "flow.csv", self.folder / "build/flow.toml"
+        sheet.write_text("Step,Equipment,Minutes\n10,WB1,30\n20,TUBE2,120\n")
+        self.run_line("flow.csv")
+        before = file.read_text()
+        sheet.write_text("Step,Equipment,Minutes\n10,WB1,30\n")
+        status, output, errors = self.shell("deploy/line flow.csv")
+        self.assertEqual((status, file.read_text()), (2, before))
+        self.assertIn("removed", output)
+        self.assertIn("--yes", errors)
+        self.assertIn("removed", self.run_line("flow.csv", "--yes"))
+        self.assertNotEqual(file.read_text(), before)
 
     def test_line_starts_before_the_console_is_built(self):
         programs = self.folder / "build/quick/bin"

@@ -49,6 +49,17 @@ class PlantRunTest(unittest.TestCase):
         first: dict[str, Any] = (self.plant.ask(*options, "lots", "show", "L1") or [{}])[0]
         return first
 
+    def test_start_warns_only_if_the_plant_file_is_not_in_effect(self) -> None:
+        for text in (EXAMPLE, EXAMPLE.replace("edition = 2027\n", "")):
+            self.plant.write_plant_file(text)
+            self.start()
+            self.assertEqual(self.stop(signal.SIGINT), 0)
+        self.assertNotIn("not in effect", self.output())
+        self.plant.write_plant_file(EXAMPLE)
+        os.utime(self.plant.file, (1e9, 1e9))
+        self.start()
+        self.assertIn("not in effect", self.output())
+
     def test_data_survives_stops_and_kills(self) -> None:
         self.plant.write_plant_file(re.sub(r'.*"(processing|emulsion)".*\n', "", EXAMPLE))
         self.do("plant check --strict")

@@ -299,7 +299,14 @@ void add_compare_command(CLI::App& history, Invocation& invocation) {
                    "narrowest limit of a mean (default 6); with 0, only the prediction interval "
                    "applies")
       ->type_name("SIGMAS")
-      ->check(CLI::Range(0.0, 100.0));
+      ->check(
+          [](const std::string& text) {
+            double sigmas = 0;
+            const bool is_valid =
+                CLI::detail::lexical_cast(text, sigmas) && sigmas >= 0 && sigmas <= 100;
+            return std::string(is_valid ? "" : "must be a number from 0 to 100");
+          },
+          "FLOAT in [0 - 100]");
   command->add_flag("--ignore-reference", compare.ignores_reference,
                     "use the automatic baseline even if the recipe has a reference set");
   command

@@ -25,6 +25,7 @@ namespace {
 
 constexpr Duration kReadinessPollInterval = millis(50);
 constexpr Duration kSlowStartupNoticeDelay = seconds(15);
+constexpr Duration kFileChangeTimeout = seconds(3);
 
 /// Returns the reason why this command cannot run the plant, or an empty string.
 std::string find_run_obstacle(const config::PlantFile& plant) {
@@ -65,13 +66,32 @@ task::Task<std::vector<std::string>> list_starting_services(Context context) {
   co_return names;
 }
 
+/// Waits until scheduling has applied a changed plant file, and warns if it does not.
+task::Task<void> await_plant_file(Context context, Printer* printer) {
+  const auto file_model = stations::read_plant_model(context.plant().path);
+  task::Scheduler& scheduler = context.host().scheduler();
+  const MonotonicTime deadline = scheduler.now() + kFileChangeTimeout;
+  while (scheduler.now() < deadline) {
+    const auto running = co_await services::scheduling::ask_model(context.process());
+    if (!file_model || !running || running->model == *file_model) co_return;
+    co_await scheduler.sleep_for(kReadinessPollInterval);
+  }
+  printer->problem(fmt::format(
+      "warning: the changes in {} are not in effect; see `cohort alarms` for the reason, and apply "
+      "them with `cohort plant apply`",
+      harmless(context.plant().path.string())));
+}
+
 task::Task<Exit> await_all_services(Context context, Printer* printer) {
   task::Scheduler& scheduler = context.host().scheduler();
   const MonotonicTime notice_at = scheduler.now() + kSlowStartupNoticeDelay;
   bool has_reported = false;
   while (!context.host().stopping()) {
     const std::vector<std::string> names = co_await list_starting_services(context);
-    if (names.empty()) co_return Exit::kOk;
+    if (names.empty()) {
+      co_await await_plant_file(context, printer);
+      co_return Exit::kOk;
+    }
     if (!has_reported && scheduler.now() >= notice_at) {
       has_reported = true;
       const auto logs = config::log_directory(context.plant(), context.host().site().number);
