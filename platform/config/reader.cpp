@@ -123,7 +123,8 @@ std::optional<std::string> TableReader::text(std::string_view key, std::string_v
 
 std::optional<std::int64_t> TableReader::integer(std::string_view key, std::int64_t least,
                                                  std::int64_t most) {
-  const std::string allowed = fmt::format("an integer from {} to {}", least, most);
+  const std::string allowed =
+      least == most ? std::to_string(least) : fmt::format("an integer from {} to {}", least, most);
   const toml::node* node = find(key, allowed);
   if (!node) return std::nullopt;
   const auto* value = node->as_integer();

@@ -178,7 +178,7 @@ void add_capability_rows(const Chart& chart,
       "Capability",
       fmt::format("{}{} in {} {} runs",
                   capability.is_overstated()
-                      ? fmt::format("Ppk is far below Cpk, so go by {}, not {}", overall, within)
+                      ? fmt::format("Ppk is far below Cpk: {}, but {}", overall, within)
                       : fmt::format("{}, {}", within, overall),
                   limits.lower && limits.upper ? "" : " (one-sided)", capability.run_count,
                   capability.is_of_baseline ? "baseline" : "plotted"));

@@ -64,6 +64,23 @@ constexpr std::array kSources{Source{"layout", "paths", "fab.layout"},
                               Source{"resists", "bottles", "fab.families["},
                               Source{"resists", "bottles", "fab.resists["}};
 
+/// Records which of the rules that release 0.4 added are off (docs/guide/editions.md).
+void note_release3_rules(bool has_safety_key, bool has_level5_model, std::uint16_t edition,
+                         SafetySettings& safety) {
+  if (edition != kNoEdition || has_safety_key) return;
+  safety.is_release3_file = !has_level5_model;
+  if (safety.is_release3_file) {
+    safety.edition_changes.emplace_back(
+        "a change that ends a running restriction needs --lift-restrictions, and a rework that "
+        "omits its rework route needs --bypass-rework-route");
+    safety.edition_changes.emplace_back(
+        "`history import --strict` also refuses doubtful values and columns");
+  }
+  // deploy/plant_backup.py does not read the model.
+  safety.edition_changes.emplace_back(
+      "backups are incremental, so a script must copy the whole folder, not just site-*.tar.gz");
+}
+
 }  // namespace
 
 std::string read_part_name(config::TableReader& reader, const char* key) {
@@ -101,22 +118,13 @@ void FabReader::read_safety(Reader& fab) {
       read_safety_key(fab, "pause_after_restore", strict::kPauseAfterRestore,
                       std::ranges::any_of(model_.stations, &Station::is_manual),
                       "after a restore, no job starts until `cohort plant resume`");
-  safety_.is_release3_file = !has_level5_fields(model_) && !fab.has("review_quality_holds") &&
-                             !fab.has("pause_after_restore");
-  if (safety_.is_release3_file) {
-    safety_.edition_changes.emplace_back(
-        "a change that ends a running restriction needs --lift-restrictions, and a rework that "
-        "omits its rework route needs --bypass-rework-route");
-    safety_.edition_changes.emplace_back(
-        "`history import --strict` also refuses doubtful values and columns");
-    safety_.edition_changes.emplace_back(
-        "backups are incremental, so a script must copy the whole folder, not just site-*.tar.gz");
-  }
+  const bool has_safety_key = fab.has("review_quality_holds") || fab.has("pause_after_restore");
+  note_release3_rules(has_safety_key, has_level5_fields(model_), model_.edition, safety_);
 }
 
 PlantModel FabReader::read() {
   if (!root_.has("fab") && plant_.stations.empty()) {
-    safety_.is_release3_file = plant_.plant.edition == kNoEdition;
+    note_release3_rules(false, false, plant_.plant.edition, safety_);
     return {};
   }
   const toml::table* const table =

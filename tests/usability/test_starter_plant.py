@@ -14,7 +14,8 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "lab"))
 from process_plant import enter_own_network  # noqa: E402
 
-SHEETS = shlex.quote(str(Path(__file__).resolve().parents[2] / "deploy/config/diode-line"))
+CONFIG = Path(__file__).resolve().parents[2] / "deploy/config"
+SHEETS = shlex.quote(str(CONFIG / "diode-line"))
 
 
 class StarterPlantTest(unittest.TestCase):
@@ -38,6 +39,23 @@ class StarterPlantTest(unittest.TestCase):
         self.assertLessEqual(len(lines), 64)
         self.assertEqual(self.run_command("cohort plant check my-plant.toml").stderr, "")
         self.assertEqual(self.missing_services(), [])
+
+    def test_check_lists_what_the_edition_would_change(self):
+        def changes(text):
+            self.file.write_text(text)
+            report = self.run_command("cohort --json plant check my-plant.toml").stdout
+            listed = " ".join(change["message"] for change in json.loads(report)["edition_changes"])
+            return [topic for topic in ("quality hold", "restore", "--lift-restrictions", "import", "backups") if topic in listed]
+
+        self.run_command(f"cohort plant convert --sheets {SHEETS} --output line.toml")
+        line, bay = (self.folder / "line.toml").read_text(), (CONFIG / "bay.toml").read_text()
+        self.assertEqual(changes(line), [])
+        line = re.sub(r"(?m)^edition = .*\n", "", line)
+        self.assertEqual(changes(line), ["quality hold", "backups"])
+        self.assertEqual(changes(line.replace("\n[fab]\n", "\n[fab]\npause_after_restore = true\n")), ["quality hold"])
+        self.assertEqual(changes(bay), ["quality hold", "restore", "--lift-restrictions", "import", "backups"])
+        self.assertEqual(changes('[plant]\nname = "p"\n[[sites]]\nnumber = 1\nname = "a"\naddress = "127.0.0.1"\nport = 7401\n'),
+                         ["--lift-restrictions", "import", "backups"])
 
     def test_new_files_ask_for_90_days_of_readings_that_fit(self) -> None:
         self.run_command("cohort simulate my-plant.toml --write-plant model.toml")

@@ -94,8 +94,7 @@ class TstCapability : public QObject {
   void ppkFarBelowCpk_isStatedFirst() {
     const Chart chart = MeasuredLots({-0.01, 0, 0.01}).plot({.spec_limits = {.upper = 401}});
     QCOMPARE(summary_row(chart, "Capability"),
-             "Ppk is far below Cpk, so go by Ppk 0.66, not Cpk 29.54 (one-sided) in 10 baseline "
-             "runs");
+             "Ppk is far below Cpk: Ppk 0.66, but Cpk 29.54 (one-sided) in 10 baseline runs");
   }
 
   void countWithoutReadings_isALowerBound() {

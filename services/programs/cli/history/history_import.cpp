@@ -8,6 +8,7 @@
 #include <map>
 
 #include "platform/base/dated.h"
+#include "platform/base/editions.h"
 #include "platform/base/feature_table.h"
 #include "platform/client/adapters/host.h"
 #include "platform/tools/plant_level.h"
@@ -295,7 +296,9 @@ void print_import_warnings(const Context& context, const sensors::Remarks& remar
   const auto file = stations::read_fab_file(context.plant().path);
   for (const std::string& text : advice) {
     if (file && file->safety.is_release3_file) {
-      context.printer->problem("warning: " + text);
+      context.printer->problem(
+          fmt::format("warning: {} (with plant.edition = {}, --strict would refuse this)", text,
+                      kLatestEdition));
     } else {
       context.printer->warning(text);
     }
