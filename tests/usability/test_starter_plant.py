@@ -54,8 +54,7 @@ class StarterPlantTest(unittest.TestCase):
         self.assertEqual(changes(line), ["quality hold", "backups"])
         self.assertEqual(changes(line.replace("\n[fab]\n", "\n[fab]\npause_after_restore = true\n")), ["quality hold"])
         self.assertEqual(changes(bay), ["quality hold", "restore", "--lift-restrictions", "import", "backups"])
-        self.assertEqual(changes('[plant]\nname = "p"\n[[sites]]\nnumber = 1\nname = "a"\naddress = "127.0.0.1"\nport = 7401\n'),
-                         ["--lift-restrictions", "import", "backups"])
+        self.assertEqual(changes(bay[:bay.index("[[services]]")]), ["--lift-restrictions", "import", "backups"])
 
     def test_new_files_ask_for_90_days_of_readings_that_fit(self) -> None:
         self.run_command("cohort simulate my-plant.toml --write-plant model.toml")
