@@ -69,6 +69,11 @@ function(_cohort_add_precompiled_code target file)
   add_library(${target} OBJECT EXCLUDE_FROM_ALL ${source})
   target_link_libraries(${target} PRIVATE cohort_options ${ARGN})
   target_compile_options(${target} PRIVATE -ffunction-sections -fdata-sections -Wno-unused-command-line-argument)
+  # Here a constructor or destructor would be called through a weak alias, which LLVM never inlines. Programs take their template
+  # code from this object, and cohortd lost a seventh of its multicast rate that way.
+  if(NOT COHORT_QUICK)
+    target_compile_options(${target} PRIVATE "SHELL:-Xclang -mno-constructor-aliases")
+  endif()
 endfunction()
 
 function(cohort_use_precompiled target kind)
