@@ -69,8 +69,8 @@ function(_cohort_add_precompiled_code target file)
   add_library(${target} OBJECT EXCLUDE_FROM_ALL ${source})
   target_link_libraries(${target} PRIVATE cohort_options ${ARGN})
   target_compile_options(${target} PRIVATE -ffunction-sections -fdata-sections -Wno-unused-command-line-argument)
-  # Here a constructor or destructor would be called through a weak alias, which LLVM never inlines. Programs take their template
-  # code from this object, and cohortd lost a seventh of its multicast rate that way.
+  # Here a constructor or destructor would be called through a weak alias, which LLVM never inlines. That would slow down
+  # every program, because they take their template code from this object.
   if(NOT COHORT_QUICK)
     target_compile_options(${target} PRIVATE "SHELL:-Xclang -mno-constructor-aliases")
   endif()
@@ -108,7 +108,8 @@ function(cohort_choose_precompiled target)
     set(has_sockets ON)
   endif()
   string(REGEX REPLACE "^cohort_" "" name ${target})
-  if(name IN_LIST COHORT_COMPONENTS)
+  # The optimized daemon keeps the template code of its own libraries, with which its speed is measured.
+  if(name IN_LIST COHORT_COMPONENTS OR (name STREQUAL "cohortd" AND NOT COHORT_QUICK))
     set(kind standard)
     if(has_options)
       set(kind installed)
