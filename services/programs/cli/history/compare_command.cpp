@@ -250,6 +250,13 @@ task::Task<Exit> compare_runs(Context context, CompareCommandOptions options) {
   co_return Exit::kOk;
 }
 
+/// Returns the error for an invalid --min-limit. Unlike CLI::Range, it also refuses NaN.
+std::string check_min_limit(const std::string& text) {
+  double sigmas = 0;
+  const bool is_valid = CLI::detail::lexical_cast(text, sigmas) && sigmas >= 0 && sigmas <= 100;
+  return is_valid ? "" : "must be a number from 0 to 100";
+}
+
 }  // namespace
 
 void add_compare_command(CLI::App& history, Invocation& invocation) {
@@ -299,14 +306,7 @@ void add_compare_command(CLI::App& history, Invocation& invocation) {
                    "narrowest limit of a mean (default 6); with 0, only the prediction interval "
                    "applies")
       ->type_name("SIGMAS")
-      ->check(
-          [](const std::string& text) {
-            double sigmas = 0;
-            const bool is_valid =
-                CLI::detail::lexical_cast(text, sigmas) && sigmas >= 0 && sigmas <= 100;
-            return std::string(is_valid ? "" : "must be a number from 0 to 100");
-          },
-          "FLOAT in [0 - 100]");
+      ->check(check_min_limit, "FLOAT in [0 - 100]");
   command->add_flag("--ignore-reference", compare.ignores_reference,
                     "use the automatic baseline even if the recipe has a reference set");
   command
