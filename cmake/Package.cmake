@@ -9,7 +9,7 @@ add_custom_target(host-programs DEPENDS ${programs} cohort-console development) 
 install(TARGETS ${programs} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT programs)
 install(TARGETS cohort-console RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT console)
 install(FILES deploy/systemd/cohortd@.service deploy/systemd/cohort-remote-execution@.service
-              deploy/systemd/cohort-station@.service
+              deploy/systemd/cohort-station@.service deploy/systemd/cohort-plant.service
         DESTINATION lib/systemd/system COMPONENT programs)
 install(FILES deploy/systemd/cohort.sysusers DESTINATION lib/sysusers.d RENAME cohort.conf COMPONENT programs)
 install(FILES deploy/config/minifab.toml deploy/config/bay.toml deploy/config/fab300.toml deploy/config/one-tool.toml deploy/config/manual-line.toml deploy/config/standard-steps.toml deploy/config/etch-log.csv deploy/config/prometheus-alerts.yml DESTINATION ${CMAKE_INSTALL_DATADIR}/cohort COMPONENT programs)
@@ -40,9 +40,9 @@ set(CPACK_DEB_COMPONENT_INSTALL ON)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_NAME cohort)
-set(CPACK_DEBIAN_PROGRAMS_PACKAGE_DEPENDS "systemd, sqlite3, tzdata")
+set(CPACK_DEBIAN_PROGRAMS_PACKAGE_DEPENDS "systemd, python3, sqlite3, tzdata")
 # Used by cohort-hosts, cohort-accounts, cohort-certificates, the manual and email notifications.
-set(CPACK_DEBIAN_PROGRAMS_PACKAGE_RECOMMENDS "python3, openssl, openssh-client, man-db, bash-completion, msmtp")
+set(CPACK_DEBIAN_PROGRAMS_PACKAGE_RECOMMENDS "openssl, openssh-client, man-db, bash-completion, msmtp")
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_CONTROL_EXTRA
     ${PROJECT_SOURCE_DIR}/deploy/systemd/postinst ${PROJECT_SOURCE_DIR}/deploy/systemd/prerm)
 set(CPACK_COMPONENT_PROGRAMS_DESCRIPTION "Control suite for semiconductor plants: what a host of a plant runs")

@@ -1,5 +1,9 @@
 add_subdirectory(driver)
 
+# `cohort` finds its scripts at the same relative path as in a package.
+file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/share/cohort)
+file(CREATE_LINK ${CMAKE_CURRENT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/share/cohort/deploy SYMBOLIC)
+
 # The programs that each first use needs (docs/build.md).
 function(add_program_group name)
   add_custom_target(${name})

@@ -1,8 +1,9 @@
-"""Creates, verifies and restores backups of a plant. Used by deploy/hosts.
+"""Creates, verifies and restores backups of a plant. Used by deploy/hosts and local_plant.py.
 
 A backup is a folder with each site's archive and history files (site_archive.py), the configuration, and a manifest. The
-manifest holds the plant's name, the sites' addresses and the archives' checksums. Backups from releases 0.1 and 0.2 have
-no manifest."""
+manifest holds the plant's name, the sites' addresses and commits, and the archives' checksums. Backups from releases 0.1
+and 0.2 have no manifest."""
+import contextlib
 import json
 import os
 import shlex
@@ -14,7 +15,8 @@ from pathlib import Path
 from plant_files import Plant, UsageError, parse_toml
 from remote_host import PLANT, DeployError, Host, LocalHost, Table, for_each, report, report_error, require_all
 from site_archive import SiteBackup, archive_name, history_folders, history_stream, read_earlier_files, verify_site, write_archive
-from site_copy import SiteCopy
+from site_copy import SavedFiles, SiteCopy
+from store_check import Commits, Damaged, check_database, covers
 
 MANIFEST = "backup.json"
 
@@ -42,9 +44,17 @@ if [ -e site-{number} ]; then
   while [ -e $kept ]; do count=$((count + 1)); kept=site-{number}.before.$count; done
   mv -T site-{number} $kept
   echo {data}/"$kept"
-fi
+fi"""
+
+MOVE_IN = """
 mv -T restore-{number}/site-{number} site-{number}
 rmdir restore-{number}"""
+
+#: Remote execution reads this file for its alarm and its metric.
+NOTE_BACKUP = """cd {data}/site-{number}
+echo {now_ns} > last-backup.new
+chmod 644 last-backup.new
+mv last-backup.new last-backup"""
 
 
 def script_for(host: Host, template: str, **values: str) -> str:
@@ -81,22 +91,73 @@ def publish(staging: Path, folder: Path) -> None:
         shutil.rmtree(path)
 
 
-def save_site(host: Host, staging: Path, previous: Path, is_incremental: bool) -> str:
-    """Writes a site's archive and history files into `staging`. Returns the archive's checksum."""
+def check_copies(host: Host, saved: SavedFiles, manifest: Table) -> None:
+    """Opens the databases that were copied. Adds the site's commits and the names of damaged files to the manifest."""
+    for name in saved.files:
+        path = saved.folder / name
+        # A file that is shared with an earlier backup was checked then.
+        if not name.endswith(".db") or path.stat().st_nlink > 1:
+            continue
+        try:
+            commits = check_database(path)
+        except Damaged as error:
+            if name == "cohortd.db":
+                raise DeployError(f"{host.name}: cannot back up the site, because its cohortd.db is unusable: {error}") from error
+            report_error(f"{host.name}: {name} is damaged: {error}")
+            manifest["damaged"].append(f"site-{host.number}/{name}")
+            continue
+        if commits:
+            manifest["commits"][str(host.number)] = commits
+
+
+def save_site(host: Host, staging: Path, previous: Path, is_incremental: bool, manifest: Table) -> None:
+    """Writes a site's archive and history files into `staging`, verifies them, and describes them in the manifest."""
     folder = Path(tempfile.mkdtemp(prefix=f"site-{host.number}.history-", dir=staging))
     copy = SiteCopy(host, folder, read_earlier_files(previous, host))
     try:
         saved = copy.run()
         size = sum((folder / name).stat().st_size for name in saved.files)
-        checksum = write_archive(staging / archive_name(host), host, saved, is_incremental)
+        check_copies(host, saved, manifest)
+        write_archive(staging / archive_name(host), host, saved, is_incremental)
+        manifest["sha256"][archive_name(host)] = verify_site(staging / archive_name(host), host).sha256
     except DeployError:
+        (staging / archive_name(host)).unlink(missing_ok=True)
         shutil.rmtree(folder)
         raise
     if not is_incremental:
         shutil.rmtree(folder)
     names = archive_name(host) + f" and {folder.name}" * is_incremental
     report(f"{host.name}: {names}, {size / 1e6:.1f} MB; copied {copy.received_bytes / 1e6:.1f} MB from the host")
-    return checksum
+
+
+def read_manifest_file(folder: Path) -> Table:
+    """Returns a backup's manifest, or an empty table if it is missing or damaged."""
+    try:
+        return dict(json.loads((folder / MANIFEST).read_bytes()))
+    except (OSError, ValueError, TypeError):
+        return {}
+
+
+def supersedes(newer: Table, older: Table) -> bool:
+    """Returns whether the backup with the manifest `newer` continues the other one. One site suffices, because disks get replaced."""
+    commits: dict[str, Commits] = newer.get("commits", {})
+    return any(covers(own, older["commits"][site] if "commits" in older else {"0": 0})
+               for site, own in commits.items() if site in older.get("commits", commits))
+
+
+def find_reason_to_keep(folder: Path, manifest: Table, is_partial: bool) -> str:
+    """Returns why the new backup must not replace the one in `folder`, or an empty string."""
+    if not any(folder.glob("site-*.tar.gz")):
+        return ""
+    if is_partial or manifest["damaged"]:
+        return "the new one is partial"
+    earlier = read_manifest_file(folder)
+    return "" if supersedes(manifest, earlier) else "it has records that the plant no longer has"
+
+
+def note_good_backup(host: Host) -> None:
+    with contextlib.suppress(DeployError):  # The backup is good even if the host's disk is full.
+        host.run("record the backup", script_for(host, NOTE_BACKUP, now_ns=str(time.time_ns())))
 
 
 def choose_incremental(plant: Plant, folder: Path, previous: Path | None, layout: str | None) -> bool:
@@ -112,8 +173,8 @@ def choose_incremental(plant: Plant, folder: Path, previous: Path | None, layout
     return True
 
 
-def create_backup(plant: Plant, folder: Path, previous: Path | None, layout: str | None) -> None:
-    """Backs up every reachable host, then raises DeployError if any host was missed."""
+def create_backup(plant: Plant, folder: Path, previous: Path | None, layout: str | None, is_generation: bool = False) -> None:
+    """Backs up every reachable host. Then raises DeployError if the backup is not good, unless the caller keeps generations."""
     if previous and not any(previous.glob("site-*.tar.gz")):
         raise UsageError(f"--previous: there is no backup in {previous}")
     if any(isinstance(host, LocalHost) and folder.resolve().is_relative_to(Path(host.data).resolve()) for host in plant.hosts):
@@ -122,26 +183,33 @@ def create_backup(plant: Plant, folder: Path, previous: Path | None, layout: str
     os.umask(0o077)
     folder.mkdir(parents=True, exist_ok=True)
     configuration = {file.name: file.content for file in plant.named_files() if file.content is not None}
-    checksums = {}
+    manifest: Table = {"plant": plant.name, "plant_file": str(plant.path.absolute()), "created": time.strftime("%Y-%m-%d %H:%M:%S UTC", time.gmtime()),
+                       "addresses": addresses_of(plant.table), "sha256": {}, "commits": {}, "damaged": []}
+    previous = previous or folder
+    if read_manifest_file(previous).get("damaged"):
+        previous = folder / "none"
     with tempfile.TemporaryDirectory(prefix=".incomplete-", dir=folder) as temporary:
         staging = Path(temporary)
-
-        def download(host: Host) -> None:
-            checksums[archive_name(host)] = save_site(host, staging, previous or folder, is_incremental)
-
-        saved = for_each(plant.hosts, download)
+        saved = for_each(plant.hosts, lambda host: save_site(host, staging, previous, is_incremental, manifest))
         if not saved:
             raise DeployError("no host was backed up")
-        if saved != plant.hosts and any(folder.glob("site-*.tar.gz")):
-            report(f"keeping the earlier backup in {folder}, because the new one is partial")
+        if reason := find_reason_to_keep(folder, manifest, saved != plant.hosts):
+            report(f"keeping the earlier backup in {folder}, because {reason}")
             folder = Path(tempfile.mkdtemp(prefix=time.strftime("partial-%Y%m%d-%H%M-"), dir=folder))
-        manifest = json.dumps({"plant": plant.name, "addresses": addresses_of(plant.table), "sha256": checksums}, indent=2) + "\n"
-        for name, content in {**configuration, "plant.toml": plant.text, MANIFEST: manifest.encode()}.items():
+        for name, content in {**configuration, "plant.toml": plant.text, MANIFEST: json.dumps(manifest, indent=2).encode() + b"\n"}.items():
             (staging / name).parent.mkdir(parents=True, exist_ok=True)
             (staging / name).write_bytes(content)
         publish(staging, folder)
+    if is_generation:
+        return
     report(f"backed up {len(saved)} of {len(plant.hosts)} sites to {folder}")
     require_all(plant.hosts, saved, "not backed up")
+    if manifest["damaged"]:
+        raise DeployError(f"damaged: {', '.join(manifest['damaged'])}")
+    if reason:
+        raise DeployError("the earlier backup was not replaced; restore it, or move it away")
+    for host in saved:
+        note_good_backup(host)
 
 
 def read_manifest(plant: Plant, folder: Path) -> tuple[str, Table, Table | None]:
@@ -216,7 +284,7 @@ def unpack_on_all_hosts(plant: Plant, backups: dict[int, SiteBackup]) -> None:
 
 
 def replace_data(host: Host, outcome: str) -> None:
-    kept = host.run("replace the site's data", script_for(host, REPLACE))
+    kept = host.run("replace the site's data", script_for(host, REPLACE + MOVE_IN))
     report(f"{host.name}: {outcome}" + (f"; previous data moved to {kept}" if kept else ""))
 
 
@@ -236,6 +304,11 @@ def restore_backup(plant: Plant, folder: Path, empty_sites: list[int]) -> None:
     if not set(empty_sites) < {host.number for host in plant.hosts}:
         raise UsageError(f"--empty-site must name sites in {plant.path}, and leave at least one to restore")
     backups, has_moved = verify_backup(plant, folder, [host for host in plant.hosts if host.number not in empty_sites])
+    manifest = read_manifest_file(folder)
+    if "created" in manifest:
+        report(f"restoring the backup of {manifest['created']}; all later entries are lost")
+    for name in manifest.get("damaged", []):
+        report_error(f"warning: {name} was already damaged when this backup was made")
     if isinstance(plant.hosts[0], LocalHost):
         restore_on_this_machine(plant, backups, has_moved)
         return

@@ -52,13 +52,18 @@ def parse_toml(path: Path) -> Table:
 
 def validate(path: Path, table: Table) -> list[str]:
     """Runs `cohort plant check` and returns its warnings. Without that program, checks only the keys that deployment relies on."""
-    built = Path(__file__).resolve().parents[1] / "build/release/bin/cohort"
-    if program := shutil.which(built) or shutil.which("cohort"):
+    built = [file for preset in ("quick", "release") if (file := Path(__file__).resolve().parents[1] / f"build/{preset}/bin/cohort").exists()]
+    if program := max(built, key=os.path.getmtime, default=None) or shutil.which("cohort"):
         checked = subprocess.run([program, "plant", "check", path], capture_output=True, errors="replace", check=False)
         if checked.returncode != 0:
             raise UsageError(checked.stderr.strip() or f"{program} plant check failed with status {checked.returncode}")
         return [line.removeprefix("cohort: ") for line in checked.stderr.splitlines()]
     report_error(f"warning: {path} is only partly checked, because the cohort program is not installed on this machine")
+    return []
+
+
+def require_keys(path: Path, table: Table) -> None:
+    """Checks the keys that deployment and backups rely on."""
     sections = {**table, "plant": [table.get("plant")], "sites": table.get("sites") or [None]}
     required: dict[str, dict[str, type]] = {
         "plant": {"name": str}, "sites": {"number": int, "address": str}, "services": {"name": str, "sites": list},
@@ -68,7 +73,10 @@ def validate(path: Path, table: Table) -> list[str]:
             for key, kind in keys.items():
                 if not isinstance(entry, dict) or not isinstance(entry.get(key), kind):
                     raise UsageError(f"{path}: {section}.{key} is missing or has the wrong type")
-    return []
+
+
+def is_loopback(address: str) -> bool:
+    return address == "::1" or address.startswith("127.")
 
 
 def gateway_file_names(table: Table, only: tuple[str, ...] = ()) -> Iterator[str]:
@@ -88,10 +96,11 @@ def gateway_file_names(table: Table, only: tuple[str, ...] = ()) -> Iterator[str
 class Plant:
     """A valid plant file and its hosts."""
 
-    def __init__(self, path: Path, ssh: list[str], user: str) -> None:
+    def __init__(self, path: Path, ssh: list[str], user: str, is_checked: bool = True) -> None:
         self.path = path
         self.table = parse_toml(path)
-        self.warnings = validate(path, self.table)
+        self.warnings = validate(path, self.table) if is_checked else []
+        require_keys(path, self.table)
         self.text = path.read_bytes()
         self.name: str = self.table["plant"]["name"]
         self.hosts = [Host(site, ssh, user) for site in self.table["sites"]]
@@ -134,7 +143,7 @@ class Plant:
         """Returns the files in the host's TLS folder. The authority's key and other sites' keys are never included."""
         folder = self.table["plant"].get("tls_directory", "tls")
         names = [name for name in ("revoked.pem", "members.secret") if (self.path.parent / folder / name).exists()]
-        if self.table["plant"].get("tls", "on") == "on" or "workstations" in self.table:
+        if self.table["plant"].get("tls", "off" if is_loopback(host.site["address"]) else "on") == "on" or "workstations" in self.table:
             names += ["authority.pem", f"site-{host.number}.pem", f"site-{host.number}.key"]
         files = [NamedFile(os.path.join(folder, name), [host.number]) for name in names]
         for file in files:

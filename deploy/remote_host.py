@@ -24,6 +24,9 @@ NO_QUORUM = "not serving: no quorum"
 
 Table = dict[str, Any]
 
+#: Prefix of the error messages.
+program_name = "hosts"
+
 
 class DeployError(Exception):
     """A failure, with a message for the administrator."""
@@ -209,4 +212,4 @@ def report(text: str) -> None:
 
 
 def report_error(text: object) -> None:
-    print(f"hosts: {text}", file=sys.stderr, flush=True)
+    print(f"{program_name}: {text}", file=sys.stderr, flush=True)

@@ -57,8 +57,8 @@ def add_file(archive: tarfile.TarFile, host: Host, saved: SavedFiles, name: str)
         archive.addfile(member, file)
 
 
-def write_archive(path: Path, host: Host, saved: SavedFiles, is_incremental: bool) -> str:
-    """Moves the files into an archive, except for the history of an incremental backup. Returns the archive's SHA-256."""
+def write_archive(path: Path, host: Host, saved: SavedFiles, is_incremental: bool) -> None:
+    """Moves the files into an archive, except for the history of an incremental backup."""
     history = {name: dataclasses.asdict(file) for name, file in saved.files.items() if is_incremental and is_history(name)}
     with tarfile.open(path, "w:gz", compresslevel=6) as archive:
         if is_incremental:
@@ -69,7 +69,6 @@ def write_archive(path: Path, host: Host, saved: SavedFiles, is_incremental: boo
         for name in sorted(saved.files.keys() - history.keys()):
             add_file(archive, host, saved, name)
             (saved.folder / name).unlink()
-    return sha256_of(path)
 
 
 def read_index(path: Path, host: Host) -> SavedFiles:

@@ -72,6 +72,12 @@ groups:
         annotations:
           summary: "Sink {{ $labels.sink }} has rejected readings. Run `cohort alarms` for the reason."
 
+      - alert: CohortBackupOld
+        expr: (time() - max by (job, site) (cohort_last_backup_timestamp_seconds)) / 3600 > 48
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "Site {{ $labels.site }} has had no good backup for two days."
       - alert: CohortCertificateExpiring
         expr: (min by (job, site, use) (cohort_certificate_expiry_timestamp_seconds) - time()) / 86400 < 30
         for: 15m

@@ -28,6 +28,12 @@ inline constexpr StrictRule kConfirmedLifting{2027};
 inline constexpr StrictRule kQualityHoldReview{2027};
 /// The key fab.pause_after_restore is true by default.
 inline constexpr StrictRule kPauseAfterRestore{2027};
+/// The key fab.require_apply is true by default.
+inline constexpr StrictRule kRequireApply{2027};
+/// The profile key job.hold_unverified is true by default.
+inline constexpr StrictRule kHoldUnverified{2027};
+/// A one-machine plant that has run before does not start without its data folder.
+inline constexpr StrictRule kDataFolderRequired{2027};
 
 }  // namespace strict
 

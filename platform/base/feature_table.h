@@ -208,5 +208,9 @@ inline constexpr Feature kPackedRecord{5};
 
 /// A model can have an edition. Plants without one get warnings in place of its refusals.
 inline constexpr Feature kEditions{6};
+/// The book records the periods whose entries were lost.
+inline constexpr Feature kLostPeriods{6};
+/// A clock that is far behind needs confirmation. A clock step moves no due date and purges no lot.
+inline constexpr Feature kClockChecks{6};
 
 }  // namespace cohort::feature

@@ -43,6 +43,8 @@ constexpr const char* kAddressRule = "an IPv4 or IPv6 address, for example 127.0
 constexpr double kClockFactorLeast = 0.001;
 constexpr double kClockFactorMost = 1'000'000;
 constexpr std::int64_t kLotYearsMost = 100;
+constexpr std::int64_t kMaxBackupIntervalHours = 31 * 24;
+constexpr std::int64_t kMaxBackupsKept = 1'000;
 constexpr std::int64_t kFilesMbLeast = 40;
 constexpr std::int64_t kFilesMbMost = 1'000'000;
 constexpr std::int64_t kSessionMinutesMost = 7 * 24 * 60;
@@ -77,6 +79,7 @@ class PlantReader {
     read_programs();
     read_stations();
     read_people();
+    read_backup();
     file_.retention = parse_retention(root_, file_.plant);
     parse_workstations(root_, file_, ports_);
     for (const char* const table : kOtherTables) {
@@ -178,6 +181,31 @@ class PlantReader {
           fmt::format("results in a socket path of {} bytes", longest.native().size()),
           fmt::format("a shorter path (socket paths are limited to {} bytes)", kSocketPathBytes));
     }
+  }
+
+  void read_backup() {
+    if (!root_.has("backup")) return;
+    const toml::table* const table = root_.table("backup", "the table [backup]");
+    if (table == nullptr) return;
+    TableReader reader(*table, "backup", faults_);
+    BackupSchedule& backup = file_.backup.emplace();
+    constexpr const char* kRule =
+        "a folder outside plant.data_directory, preferably on another disk";
+    if (const auto folder = reader.text("directory", kRule)) {
+      backup.directory = (file_.path.parent_path() / *folder).lexically_normal();
+      const auto relative = backup.directory.lexically_relative(file_.plant.data_directory);
+      if (folder->empty()) {
+        reader.fault("directory", "is empty", kRule);
+      } else if (!relative.empty() && *relative.begin() != "..") {
+        reader.fault("directory", "is inside the plant's data folder", kRule);
+      }
+    }
+    if (reader.has("interval_hours")) {
+      backup.interval_hours =
+          reader.integer("interval_hours", 1, kMaxBackupIntervalHours).value_or(1);
+    }
+    if (reader.has("keep")) backup.keep = reader.integer("keep", 2, kMaxBackupsKept).value_or(2);
+    reader.finish();
   }
 
   void read_tls(TableReader& reader) {

@@ -38,8 +38,8 @@ struct Plant {
   /// What the files of a site may take that have a limit in bytes (docs/operations.md), in MB.
   std::int64_t files_mb = kUsualFilesMb;
   static constexpr std::int64_t kUsualFilesMb = 4000;
-  /// Plant years after which the archives forget a lot that is over.
-  std::int64_t lots_kept_years = 10;
+  /// Plant years after which a closed lot is purged from the archives. Zero keeps lots for ever.
+  std::int64_t lots_kept_years = 0;
   /// Interval at which the sensor service samples a station's readings port.
   std::int64_t sample_interval_ms = 250;
   /// The key plant.edition, which selects stricter rules. Zero if the file has no such key.
@@ -101,6 +101,13 @@ struct Retention {
   RetentionRule results;
 };
 
+/// The table [backup], which schedules the backups of a one-machine plant.
+struct BackupSchedule {
+  std::filesystem::path directory;  ///< Absolute.
+  std::int64_t interval_hours = 24;
+  std::int64_t keep = 14;  ///< Number of generations to keep.
+};
+
 struct PlantFile {
   std::filesystem::path path;  ///< of the file itself, absolute
   Plant plant;
@@ -110,6 +117,7 @@ struct PlantFile {
   std::vector<Station> stations;  ///< as in the file
   People people;
   Retention retention = {};
+  std::optional<BackupSchedule> backup = {};
 
   const Site* site(SiteId number) const;
   const Site* site_named(std::string_view name) const;
@@ -138,6 +146,9 @@ Result<PlantFile> parse_plant_file(std::string_view text, const std::filesystem:
 /// limits that frames rely on. Not of the list of sites, which changes while a plant runs.
 std::uint64_t settings_hash(const PlantFile& plant);
 
+/// Returns true if the plant has one site and runs in real time.
+bool is_one_machine_plant(const PlantFile& plant);
+
 /// True for an IPv4 or IPv6 literal.
 bool is_address(const std::string& address);
 
@@ -150,6 +161,10 @@ std::filesystem::path log_directory(const PlantFile& plant, SiteId site);
 std::filesystem::path history_directory(const PlantFile& plant, SiteId site);
 /// What the disk has room for (store/space_page.h).
 std::filesystem::path space_path(const PlantFile& plant, SiteId site);
+/// Returns the file that identifies the site's last restore or data loss (docs/formats/store.md).
+std::filesystem::path restore_marker_path(const PlantFile& plant, SiteId site);
+/// Returns the commit mark that lies beside a plant file (docs/formats/store.md).
+std::filesystem::path outer_mark_path(const std::filesystem::path& plant_file);
 /// What some files may take in this plant, if they take `usual_bytes` at most in one whose plant
 /// file does not say how much there is for all (Plant::files_mb).
 std::size_t limit_of_files(const PlantFile& plant, std::size_t usual_bytes);

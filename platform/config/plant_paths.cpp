@@ -32,6 +32,18 @@ std::filesystem::path space_path(const PlantFile& plant, SiteId site) {
   return site_directory(plant, site) / "space";
 }
 
+std::filesystem::path restore_marker_path(const PlantFile& plant, SiteId site) {
+  return site_directory(plant, site) / "restored";
+}
+
+std::filesystem::path outer_mark_path(const std::filesystem::path& plant_file) {
+  return plant_file.parent_path() / fmt::format(".{}.mark", plant_file.filename().string());
+}
+
+bool is_one_machine_plant(const PlantFile& plant) {
+  return plant.sites.size() == 1 && plant.plant.clock_factor == 1;
+}
+
 std::size_t limit_of_files(const PlantFile& plant, std::size_t usual_bytes) {
   const double share =
       static_cast<double>(plant.plant.files_mb) / static_cast<double>(Plant::kUsualFilesMb);

@@ -1,6 +1,7 @@
 cohort_add_library(daemon LAYER daemon
   SOURCES embedded_site.cpp embedded_site.h restart_throttle.cpp restart_throttle.h lock_file.cpp lock_file.h restart.cpp restart.h site_daemon.cpp site_daemon.h
-    site_addresses.cpp site_addresses.h site_files.cpp site_files.h space_keeper.cpp space_keeper.h trace_ring.cpp trace_ring.h
+    site_addresses.cpp site_addresses.h site_files.cpp site_files.h site_store.cpp site_store.h
+    space_keeper.cpp space_keeper.h trace_ring.cpp trace_ring.h
   DEPS base config log wire core store store_sqlite net
   EXTERNAL fmt::fmt)
 

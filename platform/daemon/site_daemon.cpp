@@ -17,6 +17,7 @@
 #include "platform/core/protocols_process.h"
 #include "platform/daemon/restart_throttle.h"
 #include "platform/daemon/site_addresses.h"
+#include "platform/daemon/site_store.h"
 #include "platform/daemon/space_keeper.h"
 #include "platform/daemon/trace_ring.h"
 #include "platform/net/client_server.h"
@@ -167,10 +168,14 @@ void SiteDaemon::Parts::keep_room() {
 }
 
 Result<void> SiteDaemon::Parts::open_store(core::Settings& core_settings) {
-  const auto path = config::database_path(settings.plant, settings.site);
-  auto opened = store::SqliteStore::open(
-      path, [&loop = runtime](std::function<void()> function) { loop.post(std::move(function)); },
-      [keeper = space.get()] { return keeper->make_room(); });
+  SiteStoreOptions options;
+  options.site = settings.site;
+  options.has_peers = settings.joins || settings.plant.sites.size() > 1;
+  options.post = [&loop = runtime](std::function<void()> function) {
+    loop.post(std::move(function));
+  };
+  options.make_room = [keeper = space.get()] { return keeper->make_room(); };
+  auto opened = open_site_store(settings.plant, options, log);
   if (!opened) return std::unexpected(opened.error());
   store = std::move(*opened);
   store->on_kept_aside = [weak = weak_from_this()](const std::string& group,

@@ -499,6 +499,7 @@ Result<PerClass<HourDigests>> StoreWriter::hours_in(HourPage page) {
 }
 
 Result<StoreDigest> StoreWriter::digest(HourPage page) {
+  if (auto ok = catalogue().sync(); !ok) return std::unexpected(ok.error());
   if (auto ok = check_suspects(); !ok) return std::unexpected(ok.error());
   const auto hours = hours_in(page);
   if (!hours) return std::unexpected(hours.error());

@@ -51,6 +51,28 @@ void describe_plant(Table& table) {
                              "a tool that was connected or made manual after the backup"),
                   reason_field()},
        .action = 60});
+  table.push_back(
+      {.name = "plant close-period",
+       .message = "close-period",
+       .roles = Role::kEngineer,
+       .feature = feature::kLostPeriods,
+       .summary = "Close a lost period after entering its steps from the travelers",
+       .title = "Close a lost period",
+       .effect = "Traces, reports and travelers will no longer warn that entries are missing.",
+       .done = "lost period {period} is closed",
+       .fields = {integer_field("period", "PERIOD", "Period", "the number in the period's alarm",
+                                1'000'000, Presence::kRequired),
+                  reason_field()},
+       .action = 63});
+  table.push_back(
+      {.name = "plant confirm-clock",
+       .message = "confirm-clock",
+       .roles = Role::kEngineer,
+       .feature = feature::kClockChecks,
+       .summary = "Start a plant that waits because its last entry is dated in the future",
+       .done = "the clock is confirmed; the plant is starting",
+       .fields = {reason_field()},
+       .console = Form::kNone});
   table.push_back(custom_command("sites add", "sites", "add", Role::kMaintainer));
   table.push_back(custom_command("sites remove", "sites", "remove", Role::kMaintainer));
   table.back().needs_approval = true;

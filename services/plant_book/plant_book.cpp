@@ -13,6 +13,7 @@
 #include "services/plant_book/rules/eligibility.h"
 #include "services/plant_book/rules/holds.h"
 #include "services/plant_book/rules/load_ports.h"
+#include "services/plant_book/rules/lost_periods.h"
 #include "services/plant_book/rules/lot_flow.h"
 #include "services/plant_book/rules/lot_ids.h"
 #include "services/plant_book/rules/lot_import.h"
@@ -134,8 +135,9 @@ Applied PlantBook::apply(const Command& command, PlantTime at_ms, const Origin& 
   Applied applied;
   queues_.update(book_);
   Change change{book_, applied, queues_};
-  book_.now_ms = std::max(book_.now_ms, at_ms);
   book_.origin.clock = origin.clock;
+  note_time_jump(book_, at_ms);
+  book_.now_ms = std::max(book_.now_ms, at_ms);
   book_.origin.may_waive = origin.may_waive;
   decay_waits(book_);
   archive_excess(change);

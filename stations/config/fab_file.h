@@ -17,6 +17,8 @@ namespace cohort::stations {
 struct SafetySettings {
   /// The key fab.pause_after_restore. By default, true with an edition or with manual tools.
   bool pauses_after_restore = false;
+  /// The key fab.require_apply. By default, true with an edition.
+  bool requires_apply = false;
   /// True if the file has no edition, no safety key and no model key of release 0.4.
   bool is_release3_file = false;
   /// What the latest edition would change for this plant, one sentence each.

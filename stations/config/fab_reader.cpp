@@ -118,6 +118,19 @@ void FabReader::read_safety(Reader& fab) {
       read_safety_key(fab, "pause_after_restore", strict::kPauseAfterRestore,
                       std::ranges::any_of(model_.stations, &Station::is_manual),
                       "after a restore, no job starts until `cohort plant resume`");
+  safety_.requires_apply = read_safety_key(
+      fab, "require_apply", strict::kRequireApply, false,
+      "a restart does not apply a changed plant file; only `cohort plant apply` does");
+  const auto has_profile = [](const config::Station& station) { return !station.profile.empty(); };
+  if (!strict::kHoldUnverified.is_in(model_.edition) &&
+      std::ranges::any_of(plant_.stations, has_profile)) {
+    safety_.edition_changes.emplace_back(
+        "a lot is held if a wafer's report may have been lost (job.hold_unverified in profiles)");
+  }
+  if (!strict::kDataFolderRequired.is_in(model_.edition) && config::is_one_machine_plant(plant_)) {
+    safety_.edition_changes.emplace_back(
+        "if the data folder is missing, the plant does not start until `cohort plant reset`");
+  }
   const bool has_safety_key = fab.has("review_quality_holds") || fab.has("pause_after_restore");
   note_release3_rules(has_safety_key, has_level5_fields(model_), model_.edition, safety_);
 }

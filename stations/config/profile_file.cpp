@@ -4,6 +4,7 @@
 
 #include <string>
 
+#include "platform/base/editions.h"
 #include "platform/config/files.h"
 #include "platform/config/reader.h"
 #include "stations/config/profile_keywords.h"
@@ -77,6 +78,12 @@ Result<ProfileFile> read_profile_file(const std::filesystem::path& path) {
       config::read_text_file(path, {.max_bytes = limits::kProfileBytes, .allow_empty = true});
   if (!text) return std::unexpected(text.error());
   return parse_profile_file(*text, path);
+}
+
+void apply_edition_defaults(std::uint16_t edition, ProfileFile& file) {
+  if (strict::kHoldUnverified.is_in(edition) && !file.lines.contains("job.hold_unverified")) {
+    file.profile.job.hold_unverified = true;
+  }
 }
 
 Result<std::uint16_t> readings_port_of(const config::Station& station) {

@@ -35,6 +35,9 @@ Result<ProfileFile> read_profile_file(const std::filesystem::path& path);
 /// Parses a profile from memory. `path` supplies the profile's name and the file name in errors.
 Result<ProfileFile> parse_profile_file(std::string_view text, const std::filesystem::path& path);
 
+/// Sets the keys that the file omits to their defaults in a plant of this edition.
+void apply_edition_defaults(std::uint16_t edition, ProfileFile& file);
+
 /// Returns the TCP port for a station's readings: its main port plus the profile's offset, or plus
 /// kDataPortOffset by default.
 /// Errors: see read_profile_file().

@@ -22,7 +22,7 @@ cohort_add_library(plant_sim LAYER plant_sim COLD
         tool_judge.cpp tool_judge.h
     CUT reroute_judge.cpp reroute_judge.h trace_judge.cpp trace_judge.h authorization_judge.cpp authorization_judge.h
     CUT manual_line.cpp manual_line.h operator_mistakes.cpp tool_operators.cpp tool_operators.h travelers.cpp
-    CUT dialect_faults.cpp session_faults.cpp evidence_judge.cpp evidence_judge.h
+    CUT clock_faults.cpp dialect_faults.cpp session_faults.cpp evidence_judge.cpp evidence_judge.h
     CUT dialects/dialect.cpp dialects/dialect.h dialects/dialect_requests.cpp dialects/dialect_tool.cpp dialects/dialect_tool.h
         dialects/dialect_tools.cpp dialects/dialect_tools.h dialects/gem_port.cpp dialects/gem_port.h dialects/gem_session.cpp dialects/network.cpp dialects/network.h
   DEPS sim ${libraries} store stations sensors news_service operators_service secs hsms hsms_adapters stations_config
@@ -72,10 +72,11 @@ add_test(NAME plant_sim_wafers COMMAND cohort-plant-sim run --with wafer-faults 
 add_test(NAME plant_sim_tool_access COMMAND cohort-plant-sim run --seed 30000001 --count 4 --with dialects abort-job --keep-going)
 add_test(NAME plant_sim_editions COMMAND cohort-plant-sim run --seed 50000001 --count 12 --keep-going)
 add_test(NAME plant_sim_mixed COMMAND cohort-plant-sim run --seed 50500009 --count 8 --keep-going)
-set(seed_tests mixed editions wafers sessions manual tool_access seeds upgrades batched rules litho dialects charts records)
+add_test(NAME plant_sim_one_host COMMAND cohort-plant-sim run --seed 60000009 --count 12 --keep-going)
+set(seed_tests one_host mixed editions wafers sessions manual tool_access seeds upgrades batched rules litho dialects charts records)
 list(TRANSFORM seed_tests PREPEND plant_sim_)
-# Seeds from 50,500,001 draw from all features (scenario.h).
-add_test(NAME plant_sim_sample COMMAND cohort-plant-sim run --seed 50500001 --count 8 --keep-going)
+# Seeds from 60,500,001 draw from all features (scenario.h).
+add_test(NAME plant_sim_sample COMMAND cohort-plant-sim run --seed 60500001 --count 8 --keep-going)
 set_tests_properties(${seed_tests} plant_sim_sample PROPERTIES LABELS sim TIMEOUT 1200 PROCESSORS 2)
 cohort_move_to_second_tier(plant-seeds ${seed_tests})
 

@@ -77,6 +77,8 @@ class CommandGenerator {
     command.text = rarely() ? reason() : new_name("comment ");
   }
   /// Generates only a command that must be refused. Responder resumes a paused plant.
+  void fill(dispatch::CloseLostPeriod& command) { command = {1'000, reason()}; }
+  void fill(dispatch::ConfirmClock& command) { command = {reason()}; }
   void fill(dispatch::ResumePlant& command) { command = {"<no such tool>", reason()}; }
   void fill(dispatch::CancelLot& command) {
     command = {resting_lot().id, reason()};

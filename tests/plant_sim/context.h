@@ -38,10 +38,11 @@ struct Context {
   Duration data_lost_at = Duration::min();  ///< Time of the last restore or forced view.
   std::vector<Duration> data_losses = {};   ///< All values that `data_lost_at` has had.
   std::set<std::pair<std::string, std::string>> exemptions = {};
+  Duration clock_error{0};  ///< How far all hosts' clocks are ahead of the true time.
 
   Duration now() { return world.queue().now(); }
   static WallTime wall_time(Duration at) { return {1'800'000'000'000'000'000 + at.count()}; }
-  WallTime wall_now() { return wall_time(now()); }
+  WallTime wall_now() { return wall_time(now() + clock_error); }
   void after(Duration delay, std::function<void()> action) {
     world.queue().after(delay, std::move(action));
   }

@@ -35,6 +35,8 @@ const std::map<std::string, std::pair<Faults::Scope, Faults::Injector>>& Faults:
       {"damaged-archive", {Scope::kData, &Faults::damage_archive}},
       {"restore", {Scope::kData, &Faults::restore_backup}},
       {"forced-view", {Scope::kData, &Faults::force_view}},
+      {"clock-ahead", {Scope::kData, &Faults::set_clocks_ahead}},
+      {"dead-battery", {Scope::kData, &Faults::boot_with_dead_battery}},
       {"tool-offline", {Scope::kTool, &Faults::disconnect_tool}},
       {"tool-breaks", {Scope::kTool, &Faults::break_tool}},
       {"tool-dies", {Scope::kTool, &Faults::kill_tool}},
@@ -239,6 +241,7 @@ bool Faults::replace_disk(Random& random) {
 
 bool Faults::damage_archive(Random& random) {
   // Keep the last host's copy intact, because recovery is not guaranteed if all copies are lost.
+  if (cluster_.hosts().size() == 1) return false;
   HostFiles& files = cluster_.files(cluster_.hosts()[random.index(cluster_.hosts().size() - 1)]);
   if (files.archive.empty()) return false;
   files.archive_damaged = true;
@@ -249,6 +252,7 @@ bool Faults::damage_archive(Random& random) {
 bool Faults::restore_backup(Random& random) {
   // In-flight commands may be missing from the backup.
   const Duration complete_until = context_.now() - seconds(1);
+  const WallTime backup_at = context_.wall_now();
   std::map<SiteId, HostFiles> backup;
   for (const auto& [id, site] : context_.world.sites()) {
     site->back_up_disk();
@@ -280,6 +284,7 @@ bool Faults::restore_backup(Random& random) {
       judge_.on_data_loss(complete_until);
       expect_restore_alarm(book, complete_until);
     });
+    expect_lost_period(services::catalog::loss::kRestore, backup_at);
     end_data_fault();
   });
   return true;
@@ -296,6 +301,7 @@ void Faults::expect_restore_alarm(const dispatch::Book& backup, Duration since) 
 /// Simulates the loss of all hosts but one. The survivor may have been down earlier, so its log may
 /// be stale.
 bool Faults::force_view(Random& random) {
+  if (context_.world.sites().size() == 1) return false;
   const SiteId survivor = cluster_.hosts().back();
   const Duration complete_until = context_.now() - seconds(1);
   const bool was_down = random.chance(0.6);

@@ -59,6 +59,14 @@ class Faults {
   bool restore_backup(Random& random);
   bool force_view(Random& random);
 
+  bool set_clocks_ahead(Random& random);
+  bool boot_with_dead_battery(Random& random);
+  void restart_with_clock_error(Duration error);
+  /// Ends a clock fault once the plant is up, and checks that the due dates are still `before`.
+  void end_clock_fault(const std::map<std::string, WallTime>& before);
+  /// Checks that the plant, once it is up, has an open period of this cause from `since` until now.
+  void expect_lost_period(std::string_view cause, WallTime since);
+
   bool disconnect_tool(Random& random);
   bool break_tool(Random& random);
   bool kill_tool(Random& random);

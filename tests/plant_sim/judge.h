@@ -48,6 +48,8 @@ class Judge {
   /// Registers a job that a restore has removed from the book, and that must raise an alarm.
   void expect_restore_alarm(const PhysicalJob& job) { lost_jobs_.push_back(&job); }
   void on_shelved(const std::string& alarm) { shelved_[alarm] = context_.now(); }
+  /// A shelf lasts until a wall time, so a clock that jumps ahead ends it.
+  void on_clock_jump() { shelved_.clear(); }
   void on_unshelve(const std::string& alarm) { shelved_.erase(alarm); }
   void on_alarms(const services::alarms::Alarms& alarms, Duration asked_at);
 

@@ -52,6 +52,8 @@ class RunCollector {
                std::map<std::string, sensors::Run>& runs)
       : member_(process, std::move(options), std::vector<tools::Domain>()) {
     member_.stand_by([] { return std::nullopt; });
+    process.bind_update(sensors::protocol::kDigest, {},
+                        [](const client::Delivery&) { return std::optional(client::Message()); });
     process.bind_update(sensors::RunBatch::kEntry, {}, [&runs](const client::Delivery& delivery) {
       const auto batch = wire::from_message<sensors::RunBatch>(delivery.message).value();
       for (const sensors::Run& run : batch.runs) runs.emplace(run.name, run);
@@ -128,7 +130,7 @@ void Cluster::start_service(Program& program) {
     run_service<services::news::NewsService>(context_, program, member_options(program));
   } else if (program.name == services::alarms::kGroup) {
     services::alarms::Minimums minimums;
-    for (const std::string& service : services_) minimums[service] = 2;
+    for (const std::string& service : services_) minimums[service] = hosts_.size() == 1 ? 1 : 2;
     run_service<services::alarms::AlarmService>(context_, program, member_options(program),
                                                 minimums);
   } else if (program.name == services::operators::kGroup) {
@@ -187,6 +189,8 @@ void Cluster::start_scheduling(Program& program) {
   options.restore_id = files_[program.site].restore_id;
   options.pauses_after_restore =
       context_.scenario.has("litho") || context_.scenario.seed >= kFirstManualSeed;
+  options.requires_apply = options.pauses_after_restore && context_.scenario.has("edition") &&
+                           context_.scenario.seed >= kFirstOneHostSeed;
   options.has_release3_file = context_.scenario.has("release3-file");
   options.random_seed = mix64(program.pid);
   options.file_modified = {context_.wall_now().ns - (context_.now() - file_modified_).count()};

@@ -15,6 +15,12 @@ bool knows_lot(const Book& book, const std::string& name) {
   return book.lot(name) != nullptr || is_retired_lot_name(book, name);
 }
 
+/// Returns how much later in plant time a date is in the calendar `to` than in `from`.
+double calendar_shift_ms(const stations::PlantClock& from, const stations::PlantClock& to) {
+  const auto wall_ms = static_cast<double>(from.wall_start().ns - to.wall_start().ns) / 1e6;
+  return (wall_ms * to.factor()) + static_cast<double>(to.plant_start() - from.plant_start());
+}
+
 struct PromiseBuilder {
   const Book& before;
   const wire::Message& answer;
@@ -27,6 +33,20 @@ struct PromiseBuilder {
     promises.push_back({"lot " + name, [=](const Book& book) {
                           return book.active.contains(name) ? property(book.active.at(name))
                                                             : knows_lot(book, name);
+                        }});
+  }
+  /// Expects the lot to keep its due date, which moves in plant time if the clock is set.
+  void expect_due(const std::string& name,
+                  const std::function<dispatch::PlantTime(const Lot&)>& due_ms) {
+    promises.push_back({"lot " + name, [=, calendar = before.origin.clock](const Book& book) {
+                          if (!book.active.contains(name)) return true;
+                          const Lot& lot = book.active.at(name);
+                          const auto error_ms = static_cast<double>(lot.due_ms - due_ms(lot));
+                          if (error_ms == 0 || !calendar || !book.origin.clock)
+                            return error_ms == 0;
+                          const double shift_ms = calendar_shift_ms(*calendar, *book.origin.clock);
+                          return std::abs(error_ms - shift_ms) <
+                                 std::min(std::abs(shift_ms), 2'000 * calendar->factor());
                         }});
   }
   void expect_ended(const std::string& name) {
@@ -70,9 +90,11 @@ struct PromiseBuilder {
     const dispatch::ReleaseLots::Options options = command.options;
     expect_lot(command.lot, [=](const Lot& lot) {
       return lot.priority == command.priority &&
-             (options.wafers == 0 || lot.wafers.size() == options.wafers) &&
-             (options.due_in_ms == 0 || lot.due_ms == lot.released_ms + options.due_in_ms);
+             (options.wafers == 0 || lot.wafers.size() == options.wafers);
     });
+    if (options.due_in_ms != 0) {
+      expect_due(command.lot, [=](const Lot& lot) { return lot.released_ms + options.due_in_ms; });
+    }
     expect_reached(command.lot, 0, options.step);
   }
   void operator()(const dispatch::ImportLots& command) {
@@ -141,9 +163,10 @@ struct PromiseBuilder {
                std::ranges::count(b.wafers, wafer.slot, &dispatch::Wafer::slot) > 0;
       });
       return keeps_slots && lot.wafers.size() == a.wafers.size() + b.wafers.size() &&
-             lot.priority == std::max(a.priority, b.priority) &&
-             lot.due_ms == std::min(a.due_ms, b.due_ms);
+             lot.priority == std::max(a.priority, b.priority);
     });
+    expect_due(command.into,
+               [due_ms = std::min(a.due_ms, b.due_ms)](const Lot&) { return due_ms; });
   }
   void expect_new_pass(const std::string& name) {
     if (!before.active.contains(name)) return;

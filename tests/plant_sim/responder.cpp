@@ -143,6 +143,8 @@ void Responder::follow_advice(const std::string& text) {
   } else if (command == "recipes set") {
     const auto state = dispatch::parse<dispatch::RecipeState>(value);
     if (state) send(dispatch::SetRecipe{target, *state, kAdvised});
+  } else if (command == "plant close-period") {
+    send(dispatch::CloseLostPeriod{static_cast<std::uint32_t>(std::stoi(target)), kAdvised});
   } else if (command == "stations qualify") {
     send(dispatch::QualifyTool{target, value, true, kAdvised});
   } else if (command == "stations complete-pm") {

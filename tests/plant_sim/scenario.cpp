@@ -16,7 +16,7 @@ namespace cohort::plant_sim {
 
 namespace {
 
-constexpr int kMinHosts = 2;
+constexpr int kMinHosts = 1;
 constexpr int kMaxHosts = 5;
 constexpr std::int64_t kMaxEventTimeMs = 3'600'000;
 constexpr std::size_t kMaxEvents = 10'000;
@@ -58,7 +58,7 @@ std::vector<std::string> fault_names(bool for_dialects) {
   std::vector<std::string> names = Faults::names();
   std::erase_if(names, [=](const std::string& name) {
     return Faults::needs_dialects(name) != for_dialects || contains(kSessionFaults, name) ||
-           contains(kLithoIngredients, name);
+           contains(kLithoIngredients, name) || contains(kClockEvents, name);
   });
   return names;
 }
@@ -145,6 +145,22 @@ void add_tool_access(Random random, int length_ms, Scenario& scenario) {
     if (!random.chance(0.25)) continue;
     scenario.events.push_back({at + random.duration_ms(1, 40),
                                random.pick({"kill-member", "kill-daemon"}),
+                               random.between<std::uint64_t>(0, 999'999)});
+  }
+}
+
+void add_one_host_and_clocks(Random random, int length_ms, Scenario& scenario) {
+  if (random.chance(0.6)) {
+    scenario.hosts = 1;
+    scenario.features.erase("witness");
+  }
+  if (!random.chance(0.6)) return;
+  // Logins expire with a jump, and the checkers of these features compare wall times.
+  for (const char* feature : {"operators", "two-person", "mes", "charts", "records", "upgrade"})
+    scenario.features.erase(feature);
+  for (int count = random.between(2, 6); count > 0; --count) {
+    scenario.events.push_back({random.duration_ms(0, length_ms),
+                               std::string(random.pick(kClockEvents)),
                                random.between<std::uint64_t>(0, 999'999)});
   }
 }
@@ -260,6 +276,7 @@ Scenario generate_scenario(std::uint64_t seed) {
   if (seed >= kFirstManualSeed && may_be_manual)
     add_pilot_line({seed, "pilot line"}, length_ms, scenario);
   if (seed >= kFirstToolAccessSeed) add_tool_access({seed, "tool access"}, length_ms, scenario);
+  if (seed >= kFirstOneHostSeed) add_one_host_and_clocks({seed, "one host"}, length_ms, scenario);
   sort_events(scenario.events);
   return scenario;
 }
@@ -271,6 +288,7 @@ std::vector<std::string> ingredient_names() {
 }
 
 std::uint64_t first_seed_with(const std::string& ingredient) {
+  if (contains(kClockEvents, ingredient)) return kFirstOneHostSeed;
   if (contains(kToolAccessEvents, ingredient)) return kFirstToolAccessSeed;
   if (ingredient == "wafer-faults") return kFirstWaferFaultSeed;
   if (contains(kPilotLineEvents, ingredient) || ingredient.starts_with("manual-") ||

@@ -50,6 +50,11 @@ inline constexpr std::uint64_t kFirstWaferFaultSeed = 30'000'001;
 /// First seed with the features `edition` and `release3-file`, and with upgrades from release 0.4.
 inline constexpr std::uint64_t kFirstEditionSeed = 50'000'001;
 
+/// First seed with plants on one host, with kClockEvents, and with `fab.require_apply`.
+inline constexpr std::uint64_t kFirstOneHostSeed = 60'000'001;
+inline constexpr auto kClockEvents = std::to_array<std::string_view>(
+    {"clock-ahead", "dead-battery", "confirm-clock", "close-period"});
+
 /// A command or a fault. `choice` seeds the selection of its target and values from the plant's
 /// state, so an event remains valid when other events are removed.
 struct Event {

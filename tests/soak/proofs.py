@@ -19,7 +19,7 @@ ROOT = Path(__file__).resolve().parents[2]
 AS_ROOT = [] if os.geteuid() == 0 else ["sudo", "-n"]
 RELEASES = ("0.1", "0.2", "0.3", "0.4")
 #: The plant simulator's lower seeds are for tests and debugging, or lack some features (tests/plant_sim/scenario.h).
-FIRST_PLANT_SEED = 50_500_001
+FIRST_PLANT_SEED = 60_500_001
 #: The lower seeds of the history model run with the unit tests.
 FIRST_HISTORY_SEED = 6
 
@@ -261,6 +261,8 @@ def all_proofs(options: argparse.Namespace) -> list[Proof]:
           for release in RELEASES if options.release in (None, release)),
         *(Proof("no_end_events", (*LIVE_PLANT, "tests/upgrade", "tests/deploy"), bind(upgrade, options, "tests/upgrade/no_end_events"),
                 variant=release) for release in ["0.2"] if options.release in (None, release)),
+        Proof("damage", (*LIVE_PLANT, "tests/lab/damaged_files", "tests/lab/one_machine.py"),
+              lambda _: run_script(r"\d+ of \d+ cases", "tests/lab/damaged_files", build("release", "cohort-line"), "--flips", "5")),
         Proof("limits", (*LIVE_PLANT, "tests/soak/limits"), limits),
         Proof("debian13", ALL_CODE, debian13, len(DEBIAN_COMMANDS), "commands"),
     ]

@@ -55,6 +55,10 @@ ARGUMENT_CASES = {
     "cohort plant convert --lots": [Case(CONVERT + " --output live.toml --lots {path}", OUTPUT, 1)],
     "cohort plant check FILE": [Case("cohort plant check {path}"), Case("cohort plant check --simulation {path}")],
     "cohort plant run FILE": [Case("cohort plant run {path}")],
+    "cohort plant install FILE": [Case("cohort plant install {path}")],
+    "cohort plant install --backup-to": [],  # Needs root and the package; see tests/deploy.
+    "cohort plant backup FOLDER": [Case("cohort --config {plant} plant backup {path}", OUTPUT_FOLDER, 1)],
+    "cohort plant restore FOLDER": [Case("cohort --config {plant} plant restore {path}", dict.fromkeys(INPUT, "no backup"), 1)],
     "cohort tool learn --messages": [Case("cohort tool learn --port {tool_port} --messages {path}",
                                           INPUT | dict.fromkeys(("empty", "binary"), "no SML messages"))],
     "cohort tool check PROFILE": [Case("cohort tool check --port {tool_port} {path}", PROFILE)],

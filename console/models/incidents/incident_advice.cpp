@@ -417,6 +417,11 @@ Advice adviceForKind(const PlantState& state, const Incident& incident) {
     case AlarmKind::kJobsUnverified:
     case AlarmKind::kLongWait:
       return blockedLotsAdvice(incident);
+    case AlarmKind::kPlantLostPeriod:
+      return {true,
+              {tr("Compare each lot with its traveler, and enter the missing lots and steps."),
+               tr("An engineer then closes the period with the command in the alarm.")},
+              {show("lots", tr("lots"), {})}};
     case AlarmKind::kPlantRestored:
       return {true,
               {tr("Repeat the commands that were given after the backup."),

@@ -29,24 +29,6 @@ constexpr int kOpenTries = 100;
 /// Room on a disk that is not scarce.
 constexpr std::uintmax_t kAmpleBytes = 64ULL << 20U;
 
-std::int64_t digest(ByteView bytes) {
-  std::uint64_t hash = 0xcbf29ce484222325ULL;  // FNV-1a, 64 bits
-  for (std::uint8_t byte : bytes) hash = (hash ^ byte) * 0x100000001b3ULL;
-  return static_cast<std::int64_t>(hash);
-}
-
-/// A new file's name must survive a crash as its content does.
-Result<void> sync_folder(const std::filesystem::path& file) {
-  const std::filesystem::path folder = file.has_parent_path() ? file.parent_path() : ".";
-  const int descriptor = ::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  const bool synced = descriptor >= 0 && ::fsync(descriptor) == 0;
-  const int why = errno;
-  if (descriptor >= 0) ::close(descriptor);
-  if (synced) return {};
-  return make_error(
-      Errc::kIo, fmt::format("{}: cannot sync to disk: {}", folder.native(), std::strerror(why)));
-}
-
 const char* failure_text(sqlite::Operation operation) {
   switch (operation) {
     case sqlite::Operation::kOpen:
@@ -68,10 +50,27 @@ std::string_view stored_name(std::string_view log) {
 
 /// Binds the record's digest and its bytes to the next two parameters.
 sqlite::Statement& bind_record(sqlite::Statement& statement, ByteView record) {
-  return statement.bind(digest(record)).bind_borrowed(record);
+  return statement.bind(record_digest(record)).bind_borrowed(record);
 }
 
 }  // namespace
+
+std::int64_t record_digest(ByteView bytes) {
+  std::uint64_t hash = 0xcbf29ce484222325ULL;  // FNV-1a, 64 bits
+  for (std::uint8_t byte : bytes) hash = (hash ^ byte) * 0x100000001b3ULL;
+  return static_cast<std::int64_t>(hash);
+}
+
+Result<void> sync_folder(const std::filesystem::path& file) {
+  const std::filesystem::path folder = file.has_parent_path() ? file.parent_path() : ".";
+  const int descriptor = ::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+  const bool synced = descriptor >= 0 && ::fsync(descriptor) == 0;
+  const int why = errno;
+  if (descriptor >= 0) ::close(descriptor);
+  if (synced) return {};
+  return make_error(
+      Errc::kIo, fmt::format("{}: cannot sync to disk: {}", folder.native(), std::strerror(why)));
+}
 
 Database::Database(std::filesystem::path path)
     : path_(std::move(path)),
@@ -79,8 +78,10 @@ Database::Database(std::filesystem::path path)
 
 Error Database::classify(const sqlite::Failure& failure) {
   was_full_ = failure.is_disk_full();
-  return {failure.errc(), fmt::format("{}: {}: {}", path_.native(), failure_text(failure.operation),
-                                      failure.message)};
+  // The statements are constant, so SQLite can reject one only if the stored schema is damaged.
+  const Errc code = failure.code == SQLITE_ERROR ? Errc::kCorrupt : failure.errc();
+  return {code, fmt::format("{}: {}: {}", path_.native(), failure_text(failure.operation),
+                            failure.message)};
 }
 
 Result<std::unique_ptr<Database>> Database::open(const std::filesystem::path& path,
@@ -226,7 +227,7 @@ Result<wire::NewestMarkers> Database::read_markers() {
     const std::string log = statement.text(0);
     const ByteView record = statement.view(2);
     if (log.empty() || record.empty()) continue;
-    if (wire::is_aside(log) || statement.integer(1) != digest(record)) continue;
+    if (wire::is_aside(log) || statement.integer(1) != record_digest(record)) continue;
     wire::add_markers_of(markers, log, record);
   }
   if (auto done = statement.finish(); !done) return std::unexpected(done.error());
@@ -261,7 +262,7 @@ Result<void> Database::read(Statement& statement, std::uint64_t expected, const 
     const auto number = static_cast<std::uint64_t>(statement.integer(0));
     const ByteView bytes = statement.view(2);
     if (expected == 0) expected = number;
-    if (number != expected || statement.integer(1) != digest(bytes)) {
+    if (number != expected || statement.integer(1) != record_digest(bytes)) {
       return make_error(Errc::kCorrupt,
                         fmt::format("{}: record {} is damaged or missing; restore the file from a "
                                     "backup, or remove it to start as a new site",

@@ -13,6 +13,7 @@
 #include "platform/base/bytes.h"
 #include "platform/base/result.h"
 #include "platform/sqlite/connection.h"
+#include "platform/store/sqlite/commit_mark.h"
 #include "platform/wire/group_log_replay.h"
 
 namespace cohort::store {
@@ -20,6 +21,11 @@ namespace cohort::store {
 /// Called if the disk is full, by the thread that writes. True: there may be room now, so the write
 /// is tried again. May block.
 using MakeRoom = std::function<bool()>;
+
+/// Returns the checksum that is stored with a record.
+std::int64_t record_digest(ByteView bytes);
+/// Makes the name of a new file durable. Errors: kIo.
+Result<void> sync_folder(const std::filesystem::path& file);
 
 class Database {
  public:
@@ -59,6 +65,17 @@ class Database {
   /// Raises the counter `name` to `least` where it is below.
   Result<void> raise(const std::string& name, std::int64_t least);
 
+  /// Checks the file's structure and the logs' checksums. Errors: kCorrupt, kIo.
+  Result<CommitCounts> verify();
+  /// Checks every record of the named logs against its digest. Errors: kCorrupt, kIo.
+  Result<void> check_digests();
+  /// Makes `mark` the current history, and adds the checksums if the file has none yet.
+  /// Requires for this function and the next: a transaction is open.
+  Result<void> store_history(const CommitMark& mark);
+  Result<void> store_commits(const CommitMark& mark);
+  /// Counts the rows that have changed since the file was opened.
+  std::int64_t total_changes() const { return connection_.total_changes(); }
+
  private:
   using Statement = sqlite::Statement;
 
@@ -67,6 +84,8 @@ class Database {
   Result<void> set_up();
   Result<void> harden();
   void fill_wal();
+  Result<void> check_structure();
+  Result<void> check_checksums();
   Error classify(const sqlite::Failure& failure);
 
   std::filesystem::path path_;
@@ -88,6 +107,7 @@ class Database {
   std::optional<Statement> insert_into_;
   std::optional<Statement> begin_;
   std::optional<Statement> commit_;
+  std::optional<Statement> store_commits_;
 };
 
 }  // namespace cohort::store

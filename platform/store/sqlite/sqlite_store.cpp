@@ -16,6 +16,14 @@
 
 namespace cohort::store {
 
+namespace {
+
+/// Marks are synced in a pause of this length, so that no commit waits for a second disk sync.
+constexpr std::chrono::milliseconds kMarkSyncPause(100);
+constexpr std::chrono::seconds kMaxMarkSyncDelay(1);
+
+}  // namespace
+
 struct SqliteStore::Parts {
   struct Write {
     bool replaces = false;  ///< all that was there before
@@ -32,6 +40,7 @@ struct SqliteStore::Parts {
   void work();
   Result<void> commit(const std::vector<Write>& writes);
   Result<void> carry_out(const Write& write);
+  void sync_marks();
   /// Whether a write that found the disk full is to be tried again.
   bool has_made_room();
   /// The calling thread's own use of the database, tried again as long as room can be made.
@@ -53,6 +62,10 @@ struct SqliteStore::Parts {
   Incarnation life() const {
     return {static_cast<std::uint16_t>((lives + kLivesInARound - 1) % kLivesInARound + 1)};
   }
+  CommitMark mark;  ///< The last commit. Its history is zero if commits are not counted.
+  std::vector<MarkFile> mark_files;
+  /// Time of the oldest commit whose mark is not durable yet.
+  std::optional<std::chrono::steady_clock::time_point> unsynced_since;
   Post post;
   const MakeRoom make_room;
   bool was_full = false;  ///< the last commit failed by that; the writing thread's own
@@ -76,7 +89,16 @@ void SqliteStore::Parts::hand_over(Write write) {
 void SqliteStore::Parts::work() {
   std::unique_lock lock(queue_mutex);
   while (true) {
-    queue_grown.wait(lock, [this] { return closing || !queue.empty(); });
+    const auto has_work = [this] { return closing || !queue.empty(); };
+    if (unsynced_since) {
+      queue_grown.wait_for(lock, kMarkSyncPause, has_work);
+      if (queue.empty() || std::chrono::steady_clock::now() - *unsynced_since > kMaxMarkSyncDelay) {
+        lock.unlock();
+        sync_marks();
+        lock.lock();
+      }
+    }
+    queue_grown.wait(lock, has_work);
     if (queue.empty()) return;
     std::vector<Write> writes(std::make_move_iterator(queue.begin()),
                               std::make_move_iterator(queue.end()));
@@ -92,6 +114,11 @@ void SqliteStore::Parts::work() {
   }
 }
 
+void SqliteStore::Parts::sync_marks() {
+  for (const MarkFile& file : mark_files) file.sync();
+  unsynced_since.reset();
+}
+
 bool SqliteStore::Parts::has_made_room() {
   {
     const std::scoped_lock lock(queue_mutex);
@@ -102,11 +129,22 @@ bool SqliteStore::Parts::has_made_room() {
 
 Result<void> SqliteStore::Parts::commit(const std::vector<Write>& writes) {
   const std::scoped_lock lock(database_mutex);
+  const std::int64_t changes = database->total_changes();
   Result<void> done = database->begin();
   for (const Write& write : writes) {
     if (done) done = carry_out(write);
   }
+  const bool is_counted = mark.history != 0 && database->total_changes() != changes;
+  CommitMark next = mark;
+  next.commits += 1;
+  next.last_at = wall_now();
+  if (done && is_counted) done = database->store_commits(next);
   if (done) done = database->commit();
+  if (done && is_counted) {
+    mark = next;
+    for (const MarkFile& file : mark_files) file.write(mark);
+    if (!unsynced_since) unsynced_since = std::chrono::steady_clock::now();
+  }
   if (done) return done;
   was_full = database->was_full();
   // The first failure is what counts.
@@ -230,6 +268,34 @@ void SqliteStore::require_level(std::uint32_t level) {
   mark.work = [level](Database& database) { return database.require_level(level); };
   mark.done = [](const Result<void>&) {};  // what is written behind it tells of a failure
   parts_->hand_over(std::move(mark));
+}
+
+Result<CommitCounts> SqliteStore::verify(bool checks_digests) {
+  const std::scoped_lock lock(parts_->database_mutex);
+  Result<CommitCounts> counts = parts_->database->verify();
+  if (!counts || !checks_digests) return counts;
+  if (auto sound = parts_->database->check_digests(); !sound) return std::unexpected(sound.error());
+  return counts;
+}
+
+Result<void> SqliteStore::start_counting(const CommitMark& mark) {
+  Parts::Write history;
+  history.work = [&mark](Database& database) { return database.store_history(mark); };
+  Result<void> stored = parts_->commit({history});
+  while (!stored && parts_->was_full && parts_->has_made_room()) stored = parts_->commit({history});
+  if (stored) parts_->mark = mark;
+  return stored;
+}
+
+Result<void> SqliteStore::add_mark(const std::filesystem::path& path) {
+  Result<MarkFile> file = MarkFile::create(path, parts_->mark);
+  if (!file) return std::unexpected(file.error());
+  parts_->mark_files.push_back(std::move(*file));
+  return {};
+}
+
+WallTime SqliteStore::wall_now() {
+  return {Duration(std::chrono::system_clock::now().time_since_epoch()).count()};
 }
 
 Result<Incarnation> SqliteStore::next_incarnation() {

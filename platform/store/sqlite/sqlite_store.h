@@ -7,6 +7,7 @@
 #include <memory>
 
 #include "platform/base/ids.h"
+#include "platform/store/sqlite/commit_mark.h"
 #include "platform/store/store.h"
 
 namespace cohort::store {
@@ -61,6 +62,19 @@ class SqliteStore final : public Store {
   /// The next life will be beyond this one: the others have seen it before this disk was new.
   /// Errors: kIo. Blocks: for the disk.
   Result<void> raise_incarnation(Incarnation above);
+
+  // ---- Evidence of the commits. Call these before the first write; they block for the disk.
+
+  /// Checks that no record is missing from the file and, with `checks_digests`, that none of the
+  /// named logs' records has changed. Errors: kCorrupt, kIo.
+  Result<CommitCounts> verify(bool checks_digests);
+  /// Counts all later commits in the history of `mark`, and keeps checksums. Errors: kIo.
+  Result<void> start_counting(const CommitMark& mark);
+  /// Writes a commit mark to `path`, now and before each commit is reported. The mark reaches the
+  /// disk within a second of the commit. Requires: start_counting() has succeeded. Errors: kIo.
+  Result<void> add_mark(const std::filesystem::path& path);
+  /// Returns the time by the clock that dates the marks.
+  static WallTime wall_now();
 
  private:
   struct Parts;

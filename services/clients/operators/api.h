@@ -69,10 +69,25 @@ struct TrailPage {
   std::vector<TrailRow> records = {};
   static void fields(auto& io, auto& x) { io("last", x.last), io("records", x.records); }
 };
-/// Query for up to 100 records, starting at number `from`.
+/// Query for up to 100 records, starting at number `from`. The service keeps the latest 5,000.
 struct TrailQuery {
   static constexpr std::string_view kQuestion = "trail";
   using Answer = TrailPage;
+  std::uint64_t from = 1;
+  static void fields(auto& io, auto& x) { io("from", x.from); }
+};
+
+/// A part of the answering site's audit files.
+struct StoredLines {
+  std::uint64_t first = 0;  ///< Number of the first line's record; zero if there are no lines.
+  Bytes lines = {};         ///< Consecutive records, each with its line feed.
+  static void fields(auto& io, auto& x) { io("first", x.first), io("lines", x.lines); }
+};
+/// Query for the stored records from number `from`, or from the next one that the site has.
+/// Releases before 0.5 refuse it.
+struct StoredLinesQuery {
+  static constexpr std::string_view kQuestion = "stored-lines";
+  using Answer = StoredLines;
   std::uint64_t from = 1;
   static void fields(auto& io, auto& x) { io("from", x.from); }
 };

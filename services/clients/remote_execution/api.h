@@ -118,13 +118,15 @@ struct Programs {
   std::optional<std::int64_t> disk_left_s = {};
   std::uint32_t processors = 0;                   ///< Number of processors; zero if unknown.
   std::vector<CertificateRow> certificates = {};  ///< Not sent by release 0.3 and earlier.
+  /// Time of the last good backup; zero if backups are scheduled but there is none yet.
+  std::optional<WallTime> last_backup = {};
   static void fields(auto& io, auto& x) {
     io("site", x.site), io("load", x.load), io("programs", x.programs);
     io.unless_default("version", x.version);
     io("memory_free_bytes", x.memory_free_bytes), io("memory_total_bytes", x.memory_total_bytes);
     io("disk_free_bytes", x.disk_free_bytes), io("disk_total_bytes", x.disk_total_bytes);
     io("disk_left_s", x.disk_left_s), io.unless_default("processors", x.processors);
-    io.unless_default("certificates", x.certificates);
+    io.unless_default("certificates", x.certificates), io("last_backup_ns", x.last_backup);
   }
 };
 

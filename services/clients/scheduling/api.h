@@ -277,14 +277,23 @@ struct State {
   std::int64_t plant_time_ms = 0;
   /// UTC time of plant time zero at the current clock factor. Unset below level 4.
   std::optional<WallTime> origin = {};
+  std::vector<catalog::LostPeriod> lost_periods = {};  ///< Open and closed ones, oldest first.
+  bool is_paused = false;        ///< True from a restore until `cohort plant resume`.
+  bool waits_for_clock = false;  ///< True if the start waits for a correct or confirmed clock.
 
   static void fields(auto& io, auto& x) {
     io("open", x.open), io.unless_default("starting", x.starting);
     io("life", x.life), io("position", x.position);
     io("clock_factor", x.clock_factor), io("members", x.members), io("digest", x.digest);
     io("plant_time_ms", x.plant_time_ms), io("origin_ns", x.origin);
+    io.unless_default("lost_periods", x.lost_periods);
+    io.unless_default("paused", x.is_paused),
+        io.unless_default("waits_for_clock", x.waits_for_clock);
   }
 };
+
+/// Returns the plant's lost periods, or none if scheduling does not answer within two seconds.
+task::Task<std::vector<catalog::LostPeriod>> ask_lost_periods(client::Process& process);
 
 /// Checks that the command's reason is not too long. Errors: kInvalidArgument.
 Result<void> check_reason(const dispatch::Command& command);

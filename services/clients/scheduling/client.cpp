@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "platform/base/feature_table.h"
+#include "platform/task/timeout.h"
 #include "platform/tools/plant_level.h"
 #include "services/catalog/causes.h"
 #include "services/clients/operators/roles.h"
@@ -221,6 +222,13 @@ Result<Command> command_of(const Message& message, std::uint32_t level) {
   return make_error(Errc::kInvalidArgument,
                     dispatch::format_text<dispatch::texts::kUnknownCommand>(level, name, names),
                     catalog::cause::kCommandUnknown);
+}
+
+task::Task<std::vector<catalog::LostPeriod>> ask_lost_periods(client::Process& process) {
+  auto query = task::within(process.scheduler(), ask<State>(process), seconds(2));
+  auto state = co_await query;
+  co_return state && *state ? std::move((*state)->lost_periods)
+                            : std::vector<catalog::LostPeriod>();
 }
 
 Result<void> check_reason(const Command& command) {

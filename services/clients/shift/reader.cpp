@@ -1,4 +1,5 @@
 #include "services/clients/shift/reader.h"
+#include "services/clients/scheduling/api.h"
 
 #include <algorithm>
 #include <ranges>
@@ -121,7 +122,9 @@ task::Task<Result<void>> add_archived_notes(client::Process& process, Request re
 
 }  // namespace
 
-task::Task<Result<Report>> read_report(client::Process& process, Request request) {
+namespace {
+
+task::Task<Result<Report>> read_record(client::Process& process, Request request) {
   if (request.from >= request.to) {
     co_return make_error(Errc::kInvalidArgument, "the shift must start before it ends");
   }
@@ -135,6 +138,17 @@ task::Task<Result<Report>> read_report(client::Process& process, Request request
   report->expired_before = oldest.from;
   const Result<void> added = co_await add_archived_notes(process, request, *report);
   if (!added) co_return std::unexpected(added.error());
+  co_return report;
+}
+
+}  // namespace
+
+task::Task<Result<Report>> read_report(client::Process& process, Request request) {
+  Result<Report> report = co_await read_record(process, request);
+  if (report) {
+    auto periods = co_await scheduling::ask_lost_periods(process);
+    report->lost_periods = catalog::select_periods(std::move(periods), request.from, request.to);
+  }
   co_return report;
 }
 

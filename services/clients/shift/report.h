@@ -195,6 +195,7 @@ struct Report {
 
   /// Returns true if the lists include the stations and lots of this area.
   bool covers(const std::string& name) const { return area.empty() || area == name; }
+  std::vector<catalog::LostPeriod> lost_periods = {};  ///< The periods that affect the report.
 
   static void fields(auto& io, auto& x) {
     io("plant", x.plant), io("from_ns", x.from), io("to_ns", x.to), io("shortened", x.is_shortened);
@@ -208,6 +209,7 @@ struct Report {
     io("queue_times", x.queue_times), io.each("hot_lots", "lot", x.hot_lots);
     io.unless_default("expired_before_ns", x.expired_before);
     io.unless_default("notes_expired_before_ns", x.notes_expired_before);
+    io.unless_default("lost_periods", x.lost_periods);
   }
 };
 

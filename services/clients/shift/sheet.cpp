@@ -229,6 +229,9 @@ Sheet make_sheet(const Report& report, const TimeFormatter& format_time) {
     sheet.warnings.push_back("Handover notes before " + format_time(report.notes_expired_before) +
                              " have expired.");
   }
+  for (const catalog::LostPeriod& period : report.lost_periods) {
+    sheet.warnings.push_back("Incomplete: " + period.describe());
+  }
   if (report.is_shortened) {
     sheet.warnings.push_back("Shortened: the record starts at " + format_time(report.from) + ".");
   }

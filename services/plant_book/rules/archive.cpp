@@ -7,6 +7,7 @@
 
 #include "platform/base/instrument.h"
 #include "services/plant_book/rules/change.h"
+#include "services/plant_book/state/book_time.h"
 #include "services/plant_book/types/limits.h"
 
 namespace cohort::services::dispatch {
@@ -15,6 +16,14 @@ namespace {
 // Offset basis of the 64-bit FNV-1a hash.
 constexpr std::uint64_t kFnvOffsetBasis = 0xcbf29ce484222325ULL;
 constexpr std::uint64_t kFnvPrime = 0x100000001b3ULL;
+
+/// Longest gap between two commands that counts towards retention: a long weekend.
+constexpr PlantTime kMaxCountedGapMs = stations::kPlantHour * 24 * 4;
+
+bool doubts_time_jumps(const Book& book) {
+  return book.rules().has(feature::kClockChecks) && shows_dates(book) &&
+         !COHORT_MUTANT("clock_jump_purges");
+}
 
 std::uint64_t add_bytes(std::uint64_t digest, const auto& bytes) {
   for (const auto byte : bytes) {
@@ -137,7 +146,12 @@ void archive_history(Change& change, Lot& lot) {
 /// Purges expired lots from the archives, one month at a time.
 void purge_expired(Change& change) {
   ArchiveState& archive = change.book.archive;
-  const PlantTime before = change.book.now_ms - archive.rules.kept_ms;
+  PlantTime before = change.book.now_ms - archive.rules.kept_ms;
+  if (doubts_time_jumps(change.book)) {
+    // Once the lots from before the last jump have expired, the other lots' ages are right.
+    if (before - archive.jumped_ms >= archive.last_jump_ms) archive.jumped_ms = 0;
+    before -= archive.jumped_ms + kMaxCountedGapMs;
+  }
   const bool has_lots = archive.past.finished + archive.past.cancelled > 0;
   if (!has_lots || before < archive.purged_ms + limits::kForgottenAtOnce) return;
   archive.purged_ms = before;
@@ -180,6 +194,12 @@ Result<void> carry_out(Change& change, const KeepArchive& keep) {
   }
   rules = keep.rules;
   return {};
+}
+
+void note_time_jump(Book& book, PlantTime at_ms) {
+  if (at_ms - book.now_ms <= kMaxCountedGapMs || !doubts_time_jumps(book)) return;
+  book.archive.jumped_ms += at_ms - book.now_ms;
+  book.archive.last_jump_ms = at_ms;
 }
 
 bool has_excess_history(const Book& book, const Lot& lot) {

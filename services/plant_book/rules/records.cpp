@@ -15,19 +15,10 @@ bool keeps_records(const Book& book) {
   return book.rules().has(feature::kCompleteHistory);
 }
 
-/// Converts a plant time to Unix time. Unlike PlantClock::when(), it also handles times before the
-/// clock's start, such as the track-in of a job that outlasted a restart.
-std::int64_t utc_ms(const Book& book, PlantTime at_ms) {
-  if (!book.origin.clock) return 0;
-  const stations::PlantClock& clock = *book.origin.clock;
-  const auto elapsed_ms = static_cast<double>(at_ms - clock.plant_start()) / clock.factor();
-  return (clock.wall_start().ns / 1'000'000) + static_cast<std::int64_t>(elapsed_ms);
-}
-
 /// Returns what is known of a job when it is dispatched, except for its recipe version.
 StepDetails describe_job(const Book& book, const Lot& lot, const Order& order) {
   StepDetails job = describe_step(book, lot);
-  job.started_utc_ms = utc_ms(book, order.created_ms);
+  job.started_utc_ms = to_utc_ms(book, order.created_ms);
   job.completed_utc_ms = 0;
   const Supplies& supplies = order.supplies;
   if (!supplies.reticle.empty())
@@ -42,6 +33,13 @@ StepDetails describe_job(const Book& book, const Lot& lot, const Order& order) {
 
 }  // namespace
 
+std::int64_t to_utc_ms(const Book& book, PlantTime at_ms) {
+  if (!book.origin.clock) return 0;
+  const stations::PlantClock& clock = *book.origin.clock;
+  const auto elapsed_ms = static_cast<double>(at_ms - clock.plant_start()) / clock.factor();
+  return (clock.wall_start().ns / 1'000'000) + static_cast<std::int64_t>(elapsed_ms);
+}
+
 StepDetails describe_step(const Book& book, const Lot& lot) {
   StepDetails details;
   if (!keeps_records(book)) return details;
@@ -50,7 +48,7 @@ StepDetails describe_step(const Book& book, const Lot& lot) {
     details.recipe = book.recorded_recipe(lot);
   }
   details.user = book.origin.user;
-  details.started_utc_ms = details.completed_utc_ms = utc_ms(book, book.now_ms);
+  details.started_utc_ms = details.completed_utc_ms = to_utc_ms(book, book.now_ms);
   return details;
 }
 
@@ -80,8 +78,8 @@ void complete_job_record(const Book& book, Lot& lot) {
   // A job that failed before an upgrade, or that a restore has lost, was not recorded.
   record.details = lot.job.recipe.empty() ? describe_step(book, lot) : std::exchange(lot.job, {});
   if (!book.origin.user.empty()) record.details.user = book.origin.user;
-  record.details.started_utc_ms = utc_ms(book, record.started_ms);
-  record.details.completed_utc_ms = utc_ms(book, record.completed_ms);
+  record.details.started_utc_ms = to_utc_ms(book, record.started_ms);
+  record.details.completed_utc_ms = to_utc_ms(book, record.completed_ms);
 }
 
 void count_moves(const Book& book, BookStation& station, std::size_t lots) {

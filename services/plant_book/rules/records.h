@@ -8,6 +8,10 @@
 
 namespace cohort::services::dispatch {
 
+/// Converts a plant time to Unix time, or returns zero if the book has no calendar. Also handles
+/// times before the clock's start, such as the track-in of a job that outlasted a restart.
+std::int64_t to_utc_ms(const Book& book, PlantTime at_ms);
+
 /// Returns the operation and recipe of the lot's next step, with the current user and time.
 StepDetails describe_step(const Book& book, const Lot& lot);
 

@@ -232,6 +232,13 @@ void edition_fields(auto& io, Of<Book> auto& book) {
   io(book.model.edition, book.has_release3_file);
 }
 
+void loss_fields(auto& io, Of<Book> auto& book) {
+  io(wire::elements(kMaxLostPeriods, book.recovery.lost_periods, [](auto& each, auto& x) {
+    each(x.number, x.cause, x.from.ns, x.until.ns, x.closed.ns, x.closed_by, reason(x.reason));
+  }));
+  io(book.archive.jumped_ms, book.archive.last_jump_ms);
+}
+
 void import_fields(auto& io, Of<Book> auto& book) {
   io(book.has_own_ids, at_most(ImportLots::kMaxLotsEver, book.imported_rows));
 }
@@ -304,6 +311,7 @@ Bytes encode_book(const Book& book) {
     if (book.rules().has(feature::kChartChecks)) io(at_most(limits::kMaxCharts, book.charts));
     if (book.rules().has(feature::kManualJobs)) manual_fields(io, book);
     if (book.rules().has(feature::kLotImport)) import_fields(io, book);
+    if (book.rules().has(feature::kLostPeriods)) loss_fields(io, book);
     const bool has_usual_waits = !book.waits.usual_ms.empty();
     if (!book.bodies.empty() || has_usual_waits) approved_bodies(io, book);
     if (has_usual_waits) io(at_most(stations::limits::kFamilies, book.waits.usual_ms));
@@ -343,6 +351,7 @@ Result<Book> decode_book(ByteView bytes) {
     if (book.rules().has(feature::kChartChecks)) io(at_most(limits::kMaxCharts, book.charts));
     if (book.rules().has(feature::kManualJobs)) manual_fields(io, book);
     if (book.rules().has(feature::kLotImport)) import_fields(io, book);
+    if (book.rules().has(feature::kLostPeriods)) loss_fields(io, book);
     if (in.left() > 0) approved_bodies(io, book);
     if (in.left() > 0) io(at_most(stations::limits::kFamilies, book.waits.usual_ms));
   }

@@ -15,6 +15,9 @@
 
 namespace cohort::services::dispatch {
 
+/// A retention time that never ends.
+inline constexpr PlantTime kKeptForEver = PlantTime{1} << 60U;
+
 /// Retention limits for the book and the archives.
 struct ArchiveRules {
   std::uint32_t lots = 0;   ///< Maximum number of closed lots in the book. Zero disables archiving.
@@ -47,6 +50,9 @@ struct ArchiveState {
   /// Names of archived lots, keyed by serial number. Includes only lots whose original wafers are
   /// still in the book.
   std::map<std::uint64_t, std::string> origins;
+  /// Sum of the time jumps that do not count towards retention, and the end of the last one.
+  PlantTime jumped_ms = 0;
+  PlantTime last_jump_ms = 0;
   bool operator==(const ArchiveState&) const = default;
 };
 
@@ -95,6 +101,9 @@ struct Change;
 struct KeepArchive;
 
 Result<void> carry_out(Change& change, const KeepArchive& keep);
+/// Excludes a long jump of the book's time to `at_ms` from retention, because the host clock may be
+/// wrong. Call before the time advances.
+void note_time_jump(Book& book, PlantTime at_ms);
 /// Returns true if the lot has more steps, notes or measured values than the book keeps.
 bool has_excess_history(const Book& book, const Lot& lot);
 /// Archives everything that exceeds the retention limits. Runs before each command rather than

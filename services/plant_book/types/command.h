@@ -485,6 +485,37 @@ struct ResumePlant {
     io("switched_tools", x.switched_tools), io("reason", x.reason);
   }
 };
+/// A report that entries of a period may be missing, or may have wrong dates.
+struct RecordLostPeriod {
+  std::string cause;  ///< One of catalog::loss.
+  std::int64_t from_ns = 0;
+  std::int64_t until_ns = 0;
+
+  static constexpr Feature kFeature = feature::kLostPeriods;
+  static void fields(auto& io, auto& x) { io.own(x.cause, x.from_ns, x.until_ns); }
+};
+/// An engineer's confirmation that the entries of a lost period have been made up.
+struct CloseLostPeriod {
+  std::uint32_t period = 0;
+  std::string reason;
+
+  static constexpr const char* kCommand = "close-period";
+  static void fields(auto& io, auto& x) { io("period", x.period), io("reason", x.reason); }
+};
+/// A correction that keeps the UTC due dates of the WIP after the host clock was set.
+struct ShiftDueDates {
+  PlantTime by_ms = 0;
+
+  static constexpr Feature kFeature = feature::kClockChecks;
+  static void fields(auto& io, auto& x) { io.own(x.by_ms); }
+};
+/// An engineer's confirmation that the clock is right, although the last entry is dated later.
+struct ConfirmClock {
+  std::string reason;
+
+  static constexpr const char* kCommand = "confirm-clock";
+  static void fields(auto& io, auto& x) { io("reason", x.reason); }
+};
 /// The result of comparing one tool's records with the book.
 struct ReconcileTool {
   std::string station;
@@ -551,17 +582,16 @@ struct CompletePm {
 };
 
 /// The place of an alternative is its number in the bytes.
-using Command =
-    std::variant<ReleaseLots, ReleasePlan, HoldLot, ReleaseHold, CancelLot, SetPolicy, OrderStarted,
-                 OrderDone, OrderFailed, Tick, ChangeModel, ResolveLot, SplitLot, MergeLot,
-                 ScrapWafers, ReworkLot, ExpediteLot, StationCondition, SetStation, DecideReticle,
-                 AddBottle, PlaceBottle, WithdrawMove, SetVehicleLevel, SetRecipe, UseLevel,
-                 ChangeRoute, KeepArchive, OrderWaits, ApproveBody, SetLoadPorts, CarriersRefused,
-                 PermitStart, ReturnPermit, OrderRejected, BeginRecovery, ReconcileTool,
-                 SetConnections, RecordRequest, SkipStep, DedicateLot, QualifyTool, CompletePm,
-                 CommentLot, SetCharts, ReportChartResults, HoldForChart, WaiveChartCheck, TrackIn,
-                 TrackOut, AbortStep, UndoTrackOut, ConfirmRun, LabelLot, ImportLots, EditRoute,
-                 NoteDataLoss, ResumePlant>;
+using Command = std::variant<
+    ReleaseLots, ReleasePlan, HoldLot, ReleaseHold, CancelLot, SetPolicy, OrderStarted, OrderDone,
+    OrderFailed, Tick, ChangeModel, ResolveLot, SplitLot, MergeLot, ScrapWafers, ReworkLot,
+    ExpediteLot, StationCondition, SetStation, DecideReticle, AddBottle, PlaceBottle, WithdrawMove,
+    SetVehicleLevel, SetRecipe, UseLevel, ChangeRoute, KeepArchive, OrderWaits, ApproveBody,
+    SetLoadPorts, CarriersRefused, PermitStart, ReturnPermit, OrderRejected, BeginRecovery,
+    ReconcileTool, SetConnections, RecordRequest, SkipStep, DedicateLot, QualifyTool, CompletePm,
+    CommentLot, SetCharts, ReportChartResults, HoldForChart, WaiveChartCheck, TrackIn, TrackOut,
+    AbortStep, UndoTrackOut, ConfirmRun, LabelLot, ImportLots, EditRoute, NoteDataLoss, ResumePlant,
+    RecordLostPeriod, CloseLostPeriod, ShiftDueDates, ConfirmClock>;
 
 /// Returns the level that a plant needs for the command, from its type and its fields.
 std::uint32_t level_of(const Command& command);

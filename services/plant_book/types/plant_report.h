@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "services/catalog/lost_period.h"
 #include "services/plant_book/types/equipment_state.h"
 
 namespace cohort::services::dispatch {
@@ -61,6 +62,7 @@ struct PlantReport {
   PlantTime mean_cycle_ms = 0;  ///< mean cycle time of the finished lots
   PlantTime longest_cycle_ms = 0;
   std::vector<StationReport> stations;
+  std::vector<catalog::LostPeriod> lost_periods = {};  ///< The periods that affect the report.
 
   static void fields(auto& io, auto& x) {
     io("planned", x.planned), io("released", x.released), io("finished", x.finished);
@@ -72,7 +74,7 @@ struct PlantReport {
     io("duplicates_refused", x.duplicates_refused), io("results_repeated", x.results_repeated);
     io("orders_done", x.orders_done), io("orders_failed", x.orders_failed);
     io("from_ms", x.from_ms), io("to_ms", x.to_ms), io("stations", x.stations);
-    io("plant_time_ms", x.now_ms);
+    io("plant_time_ms", x.now_ms), io.unless_default("lost_periods", x.lost_periods);
   }
 };
 

@@ -8,9 +8,11 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "platform/base/feature_table.h"
 #include "platform/wire/byte_fields.h"
+#include "services/catalog/lost_period.h"
 #include "services/plant_book/types/limits.h"
 #include "stations/model/plant_time.h"
 
@@ -18,6 +20,8 @@ namespace cohort::services::dispatch {
 
 /// Maximum number of lost steps that the book or a single command can contain.
 inline constexpr std::size_t kMaxLostSteps = 20'000;
+/// Maximum number of lost periods. A further loss extends and reopens the last period.
+inline constexpr std::size_t kMaxLostPeriods = 1'000;
 
 enum class StartState : std::uint8_t {
   /// The order was created without feature::kPermits, so its job may start at any time.
@@ -109,6 +113,8 @@ struct Recovery {
   /// Tools that were connected or made manual after the restored state. Neither their job records
   /// nor the travelers show all of their lost steps.
   std::set<std::string> switched_tools;
+
+  std::vector<catalog::LostPeriod> lost_periods;  ///< With feature::kLostPeriods. Oldest first.
   bool operator==(const Recovery&) const = default;
 };
 void fields(auto& io, wire::Of<Recovery> auto& x) {

@@ -2,7 +2,10 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <charconv>
 #include <fstream>
+#include <vector>
 
 namespace cohort::services::app {
 
@@ -18,7 +21,53 @@ std::uint64_t number_of(const operators::Record& record) {
   return static_cast<std::uint64_t>(record.fields.integer("number"));
 }
 
+constexpr std::size_t kAuditPageBytes = std::size_t{256} * 1024;
+
+struct AuditFile {
+  fs::path path;
+  fs::file_time_type written;
+  std::uint64_t first = 0;  ///< Number of its first record, according to its name.
+};
+
+/// Lists the files, the one that was written last first.
+std::vector<AuditFile> list_audit_files(const fs::path& folder) {
+  constexpr std::string_view kPrefix = "audit-";
+  std::vector<AuditFile> files;
+  std::error_code code;  // The reader reports the records of an unreadable folder as missing.
+  for (const fs::directory_entry& entry : fs::directory_iterator(folder, code)) {
+    const std::string name = entry.path().filename();
+    if (!name.starts_with(kPrefix) || !name.ends_with(".jsonl")) continue;
+    AuditFile& file = files.emplace_back(entry.path(), entry.last_write_time(code));
+    std::from_chars(name.data() + kPrefix.size(), name.data() + name.size(), file.first);
+  }
+  std::ranges::sort(files, std::greater(),
+                    [](const AuditFile& file) { return std::pair(file.written, file.first); });
+  return files;
+}
+
 }  // namespace
+
+operators::StoredLines AuditFiles::read(std::uint64_t from) {
+  std::uint64_t superseded_from = UINT64_MAX;  // A newer file has the records from here on.
+  for (const AuditFile& file : list_audit_files(folder_)) {
+    if (file.first > from) superseded_from = std::min(superseded_from, file.first);
+    if (file.first > from || from - file.first >= kRecordsPerFile) continue;
+    if (cursor_.file != file.path || cursor_.number > from) cursor_ = {file.path, file.first};
+    std::ifstream in(file.path, std::ios::binary);
+    in.seekg(cursor_.offset);
+    operators::StoredLines page{from};
+    std::string line;
+    while (page.lines.size() < kAuditPageBytes && cursor_.number < superseded_from &&
+           std::getline(in, line) && !in.eof()) {
+      cursor_.offset += std::ssize(line) + 1;
+      if (cursor_.number++ < from) continue;
+      page.lines.insert(page.lines.end(), line.begin(), line.end());
+      page.lines.push_back('\n');
+    }
+    if (!page.lines.empty()) return page;
+  }
+  return superseded_from == UINT64_MAX ? operators::StoredLines() : read(superseded_from);
+}
 
 fs::path AuditFiles::new_file(std::uint64_t first) const {
   fs::path path = folder_ / fmt::format("audit-{:010}.jsonl", first);

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "platform/base/result.h"
+#include "services/clients/operators/api.h"
 #include "services/running/operators/trail.h"
 
 namespace cohort::services::app {
@@ -22,6 +23,10 @@ class AuditFiles {
   /// Blocks: for the file, without waiting for the disk.
   Result<void> keep(const operators::Trail& trail);
 
+  /// Returns a page of consecutive lines, from record `from` or else the next stored one. If a
+  /// restore has left several versions of a record, returns the one that was written last.
+  operators::StoredLines read(std::uint64_t from);
+
  private:
   /// Goes on with the file that was written last, behind its last whole line.
   Result<void> find_end();
@@ -32,6 +37,13 @@ class AuditFiles {
   bool found_ = false;
   std::uint64_t records_ = 0;  ///< in file_
   std::uint64_t last_ = 0;
+
+  /// The place at which the last read() has stopped, so that the next page needs no search.
+  struct Cursor {
+    std::filesystem::path file;
+    std::uint64_t number = 0;
+    std::streamoff offset = 0;
+  } cursor_;
 };
 
 }  // namespace cohort::services::app

@@ -22,6 +22,7 @@ std::unique_ptr<OperatorsService> make(client::Host& host, services::MemberOptio
   options.keep_trail = [files](const services::operators::Trail& trail) {
     return files->keep(trail);
   };
+  options.read_trail = [files](std::uint64_t from) { return files->read(from); };
   options.is_to_forget = [wish = site / "forget-users"] {
     std::error_code error;
     return std::filesystem::exists(wish, error);

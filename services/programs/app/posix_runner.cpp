@@ -79,7 +79,9 @@ Error failed(const std::string& what, const std::string& of) {
 }  // namespace
 
 PosixRunner::PosixRunner(std::filesystem::path output_directory, std::filesystem::path space)
-    : output_directory_(std::move(output_directory)), space_(std::move(space)) {}
+    : output_directory_(std::move(output_directory)),
+      backup_status_(space.parent_path() / "last-backup"),
+      space_(std::move(space)) {}
 
 std::filesystem::path PosixRunner::output_of(const remote_execution::Registered& program) const {
   return output_directory_ / (program.service + ".out");
@@ -117,6 +119,11 @@ std::optional<store::Room> PosixRunner::memory() {
   }
   if (!free || !total) return std::nullopt;
   return store::Room{*free, *total};
+}
+
+std::optional<WallTime> PosixRunner::last_backup() {
+  WallTime time;
+  return std::ifstream(backup_status_) >> time.ns ? std::optional(time) : std::nullopt;
 }
 
 std::string PosixRunner::version() {

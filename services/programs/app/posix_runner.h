@@ -37,6 +37,7 @@ class PosixRunner : public remote_execution::ProgramRunner {
   std::optional<store::Room> memory() override;
   std::string version() override;
   std::vector<remote_execution::CertificateRow> certificates() override;
+  std::optional<WallTime> last_backup() override;
   std::uint32_t processors() override;
   Result<std::uint64_t> compute(const remote_execution::Registered& program,
                                 ByteView question) override;
@@ -52,6 +53,7 @@ class PosixRunner : public remote_execution::ProgramRunner {
   std::filesystem::path output_of(const remote_execution::Registered& program) const;
 
   std::filesystem::path output_directory_;
+  std::filesystem::path backup_status_;
   store::SpaceReader space_;
   std::vector<std::pair<std::string, net::CertificateLoader>> certificates_;
   std::set<std::uint64_t> running_;

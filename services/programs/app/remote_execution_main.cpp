@@ -43,6 +43,16 @@ Registered simulation_program() {
   return program;
 }
 
+Registered backup_program(const Host& host) {
+  Registered program;
+  program.service = cohort::services::remote_execution::kBackupProgram;
+  program.program = program_named("cohort").string();
+  program.arguments = {"--config", host.plant().path.string(), "plant", "backup", "--scheduled"};
+  program.on_demand = true;
+  program.backup_interval = std::chrono::hours(host.plant().backup->interval_hours);
+  return program;
+}
+
 Registered service_program(const Host& host, const std::string& service, bool drills) {
   Registered program = registered(host, service, program_named("cohort-" + service));
   program.is_service = true;
@@ -71,6 +81,9 @@ std::vector<Registered> programs_of(const Host& host, bool drills) {
     }
   }
   programs.push_back(simulation_program());
+  if (host.plant().backup && cohort::config::is_one_machine_plant(host.plant())) {
+    programs.push_back(backup_program(host));
+  }
   return programs;
 }
 

@@ -1,10 +1,11 @@
 // cohort-scheduling: the member of scheduling at one site.
 #include <chrono>
 #include <filesystem>
-#include <fstream>
+
 #include <random>
 #include <system_error>
 
+#include "platform/config/restore_marker.h"
 #include "platform/store/sqlite/sqlite_store.h"
 #include "services/clients/scheduling/api.h"
 #include "services/plant_book/types/limits.h"
@@ -63,16 +64,16 @@ WallTime modification_time(const std::filesystem::path& path) {
   return WallTime{Duration(std::chrono::file_clock::to_sys(modified).time_since_epoch()).count()};
 }
 
-/// Reads the marker that `deploy/hosts restore` leaves in a site's folder. Returns zero if there is
-/// none.
-Result<std::int64_t> read_restore_id(const std::filesystem::path& path) {
-  std::error_code error;
-  if (!std::filesystem::exists(path, error) && !error) return 0;
-  std::int64_t id = 0;
-  if (std::ifstream(path) >> id) return id;
-  return make_error(Errc::kIo, fmt::format("cannot read the restore marker {}; check its "
-                                           "permissions, or restore the backup again",
-                                           path.string()));
+void set_restore(const config::RestoreMarker& marker, SchedulingService::Options& options) {
+  using Kind = config::RestoreMarker::Kind;
+  namespace loss = services::catalog::loss;
+  options.restore_id = marker.id;
+  options.first_started = marker.since;
+  options.is_restore_local = marker.kind == Kind::kEmptySite;
+  if (marker.since.ns != 0) options.restore_cause = loss::kDataLost;
+  if (marker.kind != Kind::kMissingFolder) return;
+  options.restore_cause = loss::kMissingFolder;
+  options.pauses_after_restore = false;
 }
 
 Result<Member<SchedulingService>> make(client::Host& host, services::MemberOptions member) {
@@ -96,14 +97,17 @@ Result<Member<SchedulingService>> make(client::Host& host, services::MemberOptio
   options.clock_factor = host.plant().plant.clock_factor;
   options.needs_approval = host.plant().people.second_person && options.member.closed;
   options.file_modified = modification_time(host.plant().path);
-  const auto restore_id = read_restore_id(directory / "restored");
-  if (!restore_id) return std::unexpected(restore_id.error());
-  options.restore_id = *restore_id;
+  options.requires_apply = file->safety.requires_apply;
   options.pauses_after_restore = file->safety.pauses_after_restore;
+  const auto marker = config::read_restore_marker(host.plant(), host.site().number);
+  if (!marker) return std::unexpected(marker.error());
+  set_restore(*marker, options);
   options.has_release3_file = file->safety.is_release3_file;
   std::random_device random;
   options.random_seed = std::uniform_int_distribution<std::uint64_t>()(random);
-  options.archive.kept_ms = host.plant().plant.lots_kept_years * services::dispatch::limits::kYear;
+  if (const std::int64_t years = host.plant().plant.lots_kept_years; years != 0) {
+    options.archive.kept_ms = years * services::dispatch::limits::kYear;
+  }
   options.on_failure = services::app::stop_on_failure(host);
   auto archive = open_archive(directory / "lots.db");
   if (!archive) return std::unexpected(archive.error());

@@ -25,10 +25,12 @@ using station_service::StationService;
 using station_service::ToolRelay;
 
 /// Empty: the plant file names none, and the station is asked for its model.
-Result<std::optional<stations::ProfileFile>> profile_of(const config::Station& station) {
+Result<std::optional<stations::ProfileFile>> profile_of(const config::PlantFile& plant,
+                                                        const config::Station& station) {
   if (station.profile.empty()) return std::nullopt;
   auto file = stations::read_profile_file(station.profile);
   if (!file) return std::unexpected(file.error());
+  stations::apply_edition_defaults(plant.plant.edition, *file);
   return std::move(*file);
 }
 
@@ -98,7 +100,7 @@ class StationClients {
       known->second->set_address(station.address, station.port);
       return station_service::StationLink{known->second.get(), known->second.get()};
     }
-    const auto file = profile_of(station);
+    const auto file = profile_of(host_.plant(), station);
     if (!file) return std::unexpected(file.error());
     stations::StationClient* const client = add(station, applied.is_controller, *file);
     return station_service::StationLink{client, client};
@@ -150,7 +152,7 @@ Result<Member<StationService>> make(client::Host& host, const StationProgram& pr
     const auto kind = model->family_of(*model->station(station.name)).kind;
     const bool stores = kind == stations::EquipmentKind::kStocker;
     if (!stores && std::ranges::find(program.kinds, kind) == program.kinds.end()) continue;
-    const auto file = profile_of(station);
+    const auto file = profile_of(host.plant(), station);
     if (!file) return std::unexpected(file.error());
     stations::StationClient* const link =
         connections->add(station, kind == stations::EquipmentKind::kTransferController, *file);

@@ -9,6 +9,7 @@
 #include "platform/config/plant_file.h"
 #include "platform/task/task.h"
 #include "sensors/store/store.h"
+#include "services/catalog/lost_period.h"
 #include "services/clients/operators/api.h"
 #include "services/programs/cli/printer.h"
 
@@ -69,6 +70,10 @@ task::Task<Result<client::GroupView>> find_group(Context context, std::string na
 Exit failed(const Context& context, const Error& error, bool changes);
 /// The same for an answer of a service: where its group does not exist, says that it does not run.
 Exit failed_at(const Context& context, std::string_view service, const Error& error, bool changes);
+
+/// Prints a warning for each of these periods. Errors: kInvalidArgument with --strict.
+Result<void> warn_about(const Context& context,
+                        const std::vector<services::catalog::LostPeriod>& periods);
 
 /// Prints what a command would do, and what to say with --seen so that it is done only while that
 /// holds.

@@ -44,7 +44,8 @@ std::unique_ptr<CLI::App> make_app(Invocation& invocation, AddCommands add_comma
   app->require_subcommand(1);
   config::add_program_flags(*app, "cohort");
   app->add_option("--config", invocation.config,
-                  "the plant file (default: the one-machine plant in this folder)")
+                  "the plant file (default: the one-machine plant in this folder, or else the "
+                  "installed one)")
       ->envname("COHORT_CONFIG")
       ->type_name("FILE");
   app->add_option("--site", invocation.site,
@@ -163,6 +164,21 @@ CalendarUse calendar_use_of(const CLI::App& app) {
   return CalendarUse::kNone;
 }
 
+/// Returns the time range of a command that reports the plant's records. Traces, travelers and
+/// shift reports get their lost periods with the data.
+std::optional<std::pair<std::string, std::string>> reported_range_of(const CLI::App& command) {
+  constexpr auto kReports = std::to_array<std::string_view>(
+      {"cohort audit export", "cohort charts plot", "cohort history compare",
+       "cohort history export", "cohort history runs", "cohort lots compare",
+       "cohort record export", "cohort record list", "cohort report"});
+  if (std::ranges::count(kReports, path_of(command)) == 0) return std::nullopt;
+  const auto value_of = [&command](const char* name) {
+    const CLI::Option* const option = command.get_option_no_throw(name);
+    return option == nullptr || option->empty() ? std::string() : option->results().back();
+  };
+  return std::pair(value_of("--from"), value_of("--to"));
+}
+
 }  // namespace
 
 std::variant<Invocation, Answered> parse_command_line(std::vector<std::string> arguments,
@@ -212,6 +228,7 @@ std::variant<Invocation, Answered> parse_command_line(std::vector<std::string> a
   add_shared_option_rules(chosen(*app), path_of(chosen(*app)), invocation);
   apply_option_rules(invocation);
   invocation.calendar_use = calendar_use_of(*app);
+  invocation.reported_range = reported_range_of(chosen(*app));
   return invocation;
 }
 

@@ -50,6 +50,10 @@ struct Invocation {
 
   CalendarUse calendar_use = CalendarUse::kNone;
 
+  /// Set for a report or export, which must warn about lost periods: the values of its options
+  /// --from and --to, either of which may be empty.
+  std::optional<std::pair<std::string, std::string>> reported_range;
+
   bool strict = false;                   ///< True if warnings are errors.
   std::vector<OptionRule> option_rules;  ///< Rules of all commands; cleared after parsing.
   /// Warnings to print before the command starts. `prepare` may add more.

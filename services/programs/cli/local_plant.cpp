@@ -12,6 +12,8 @@
 namespace cohort::cli {
 namespace {
 
+constexpr const char* kInstalledPlantFile = "/etc/cohort/plant.toml";
+
 bool is_own_regular_file(const std::filesystem::path& path) {
   struct stat status = {};
   return stat(path.c_str(), &status) == 0 && S_ISREG(status.st_mode) &&
@@ -19,10 +21,6 @@ bool is_own_regular_file(const std::filesystem::path& path) {
 }
 
 }  // namespace
-
-bool is_one_machine_plant(const config::PlantFile& plant) {
-  return plant.sites.size() == 1 && plant.plant.clock_factor == 1;
-}
 
 Result<std::filesystem::path> find_local_plant(const std::filesystem::path& folder) {
   std::set<std::string> names;
@@ -32,7 +30,7 @@ Result<std::filesystem::path> find_local_plant(const std::filesystem::path& fold
     const std::filesystem::path& path = entry->path();
     if (path.extension() != ".toml" || !is_own_regular_file(path)) continue;
     const auto plant = config::read_plant_file(path);
-    if (!plant || !is_one_machine_plant(*plant)) continue;
+    if (!plant || !config::is_one_machine_plant(*plant)) continue;
     std::error_code ignored;
     if (std::filesystem::exists(config::site_directory(*plant, plant->sites.front().number),
                                 ignored)) {
@@ -40,11 +38,15 @@ Result<std::filesystem::path> find_local_plant(const std::filesystem::path& fold
     }
   }
   if (names.size() == 1) return (folder / *names.begin()).lexically_normal();
+  if (names.empty()) {
+    const auto installed = config::read_plant_file(kInstalledPlantFile);
+    if (installed && config::is_one_machine_plant(*installed)) return kInstalledPlantFile;
+  }
   std::string text = "no plant file specified; use --config FILE or set COHORT_CONFIG";
   if (!names.empty()) {
     text += harmless(fmt::format(". This folder has several: {}", fmt::join(names, ", ")));
   }
-  return make_error(Errc::kInvalidArgument, text);
+  return make_error(names.empty() ? Errc::kInvalidArgument : Errc::kRefused, text);
 }
 
 }  // namespace cohort::cli

@@ -8,12 +8,10 @@
 
 namespace cohort::cli {
 
-/// Returns true if the plant has one site and runs in real time.
-bool is_one_machine_plant(const config::PlantFile& plant);
-
-/// Returns the folder's only plant file for one machine that has been started here. Ignores the
+/// Returns the folder's only plant file for one machine that has been started here, or else
+/// the plant that is installed as a service. Ignores the
 /// files of other users except root, because a plant file decides where passwords are sent.
-/// Errors: kInvalidArgument if there is none, or more than one. Blocks: for the files.
+/// Errors: kInvalidArgument if there is none, kRefused if there are several. Blocks: for the files.
 Result<std::filesystem::path> find_local_plant(const std::filesystem::path& folder);
 
 }  // namespace cohort::cli

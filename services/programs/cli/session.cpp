@@ -20,7 +20,7 @@
 #include "services/clients/scheduling/api.h"
 #include "services/programs/cli/arguments.h"
 #include "services/programs/cli/certificate_report.h"
-#include "services/programs/cli/local_plant.h"
+
 #include "services/programs/cli/shell_quote.h"
 #include "services/programs/cli/words.h"
 
@@ -80,8 +80,23 @@ task::Task<void> load_origin(Context context, const Invocation* invocation) {
   if (origin && *origin) calendar().set_origin(**origin);
 }
 
+task::Task<Result<void>> check_lost_periods(Context context, const Invocation* invocation) {
+  if (!invocation->reported_range ||
+      context.plant().service(services::scheduling::kGroup) == nullptr) {
+    co_return Result<void>();
+  }
+  // The command itself reports a time that is invalid.
+  const auto& [from, to] = *invocation->reported_range;
+  const auto first = parse_past(from, wall_now()).value_or(std::nullopt);
+  const auto last = parse_past(to, wall_now(), BareDate::kEndOfDay).value_or(std::nullopt);
+  auto periods = co_await services::scheduling::ask_lost_periods(context.process());
+  co_return warn_about(context, services::catalog::select_periods(std::move(periods), first, last));
+}
+
 task::Task<Exit> run_with_calendar(Context context, const Invocation* invocation) {
   co_await load_origin(context, invocation);
+  const Result<void> allowed = co_await check_lost_periods(context, invocation);
+  if (!allowed) co_return failed(context, allowed.error(), false);
   context.adds_utc_fields = context.json && invocation->calendar_use == CalendarUse::kRequired;
   auto command = invocation->run(context);
   co_return co_await command;
@@ -165,7 +180,7 @@ Exit try_sites(const Invocation& invocation, Printer& printer, const config::Pla
     if (outcome.connected) return outcome.exit;
     tried += "\n  " + site_text(site, plant) + ": " + outcome.why_not;
   }
-  if (is_one_machine_plant(plant) && invocation.socket.empty() &&
+  if (config::is_one_machine_plant(plant) && invocation.socket.empty() &&
       !config::is_workstation_bundle(plant)) {
     const std::string command =
         "cohort plant run " + shell_quote(harmless(invocation.config.string()));
@@ -236,6 +251,12 @@ task::Task<Result<client::GroupView>> find_group(Context context, std::string na
   if (view || view.error().code != Errc::kUnknownGroup) co_return view;
   co_return make_error(Errc::kInvalidArgument,
                        "unknown group '" + name + "'; run cohort groups to list the groups");
+}
+
+Result<void> warn_about(const Context& context,
+                        const std::vector<services::catalog::LostPeriod>& periods) {
+  for (const auto& period : periods) context.printer->warning(period.describe());
+  return periods.empty() ? Result<void>() : context.printer->check_strict();
 }
 
 services::operators::Person Context::person() const {

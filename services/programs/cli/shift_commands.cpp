@@ -98,6 +98,8 @@ Result<void> export_sheet(const shift::Sheet& sheet, const std::string& path) {
 task::Task<Exit> show_shift(Context context, ShiftOptions options) {
   const auto report = co_await shift::read_report(context.process(), options.request);
   if (!report) co_return failed(context, report.error(), false);
+  if (auto allowed = warn_about(context, report->lost_periods); !allowed)
+    co_return failed(context, allowed.error(), false);
   const shift::Sheet sheet = shift::make_sheet(*report, format_shift_time);
   if (options.html.empty()) {
     co_return show(context, report, [&](const auto&) { print_sheet(context, sheet); });

@@ -64,6 +64,11 @@ OperatorsService::OperatorsService(client::Process& process, Options options)
                          .apply = [this](const client::Delivery& change) { return apply(change); },
                          .read =
                              [this](const client::Message& asked) {
+                               if (options_.read_trail &&
+                                   asked.text("question") == StoredLinesQuery::kQuestion) {
+                                 return wire::to_message(options_.read_trail(
+                                     static_cast<std::uint64_t>(asked.integer("from"))));
+                               }
                                return state_.answer(asked, options_.member.wall_now());
                              }}),
       logged_(process, logged()),

@@ -10,6 +10,7 @@
 #include "platform/tools/logged_group.h"
 #include "platform/tools/replicated_data.h"
 #include "services/clients/authorization/seal.h"
+#include "services/clients/operators/api.h"
 #include "services/running/member/service_member.h"
 #include "services/running/operators/command_routing.h"
 #include "services/running/operators/state.h"
@@ -24,6 +25,8 @@ class OperatorsService {
     bool second_person = false;  ///< dangerous commands need one
     /// Called where records have been added, and once the state has come: to keep them at the site.
     std::function<Result<void>(const Trail&)> keep_trail = nullptr;
+    /// Reads the records that this site has kept, starting at a given number.
+    std::function<StoredLines(std::uint64_t from)> read_trail = nullptr;
     /// Asked each second: whether the plant is to be opened again, which needs write access at this
     /// site. Then its users are forgotten, and `forgotten` is called.
     std::function<bool()> is_to_forget = nullptr;

@@ -21,6 +21,8 @@ class Computing {
   /// Handles a process exit. Returns false if the process was not a computation.
   bool has_ended(const Ended& ended);
 
+  bool is_running() const { return !running_.empty(); }
+
  private:
   task::Task<void> serve(client::Delivery request);
   task::Task<Result<client::Message>> answer_to(const client::Message& message);

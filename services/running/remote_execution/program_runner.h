@@ -22,6 +22,8 @@ struct Registered {
   bool on_demand = false;   ///< True if the program is not started automatically.
   bool is_service = false;  ///< True if the program joins the group named `service`.
   bool computes = false;    ///< True for a one-shot computation (computing.h).
+  /// For the backup program, the time between its runs. Zero for all other programs.
+  Duration backup_interval = {};
 };
 
 /// A program's exit status. `signal` is non-zero if a signal killed it.
@@ -56,6 +58,9 @@ class ProgramRunner {
   virtual std::string version() { return {}; }
   /// Returns the current state of the certificate files that the site uses.
   virtual std::vector<CertificateRow> certificates() { return {}; }
+
+  /// Returns the time of the site's last verified backup, if there is one.
+  virtual std::optional<WallTime> last_backup() { return std::nullopt; }
 
   /// Returns the number of processors. Zero means unknown and disables computations.
   virtual std::uint32_t processors() { return 0; }

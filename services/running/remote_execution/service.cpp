@@ -15,7 +15,8 @@
 namespace cohort::services::remote_execution {
 
 namespace {
-/// How soon an ended program is noticed.
+/// How soon an ended program is noticed while a computation runs. Otherwise a request or the search
+/// for orphans notices it.
 constexpr Duration kWatchPeriod = millis(50);
 /// The longest delay before a lost network path is reported.
 constexpr Duration kPathPeriod = seconds(2);
@@ -32,6 +33,9 @@ RemoteExecution::RemoteExecution(client::Process& process, MemberOptions options
     if (registered.computes) {
       computing_.add(std::move(registered));
       continue;
+    }
+    if (registered.backup_interval != Duration()) {
+      backups_.emplace(registered.backup_interval, member_.options().wall_now());
     }
     order_.push_back(registered.service);
     Program program;
@@ -96,12 +100,27 @@ task::Task<void> RemoteExecution::watch_host() {
     certificates_.update(member_.options().site, runner_.certificates(),
                          member_.options().wall_now());
     has_seen_disk_ = true;
+    if (backups_) schedule_backup();
     if (!outlook) continue;
     auto body = disk_.update(*outlook, member_.options().wall_now(), process.scheduler().now());
     if (!body) continue;
     body->set("site", int{member_.options().site.value});
     member_.post(news::kDisk, std::move(*body));
   }
+}
+
+void RemoteExecution::schedule_backup() {
+  if (!backups_->update(runner_.last_backup(), member_.options().wall_now())) return;
+  const Result<Started> started = start_program(programs_.at(kBackupProgram));
+  if (!started) backups_->on_exit(started.error().text);
+}
+
+std::string RemoteExecution::describe_failure(const Program& program) {
+  std::string output = runner_.output(program.registered, kOutputBytes).value_or("");
+  if (output.ends_with('\n')) output.pop_back();
+  if (program.last_end.signal != 0) return fmt::format("signal {}", program.last_end.signal);
+  if (output.empty()) return fmt::format("exit code {}", program.last_end.exit_code);
+  return output.substr(output.rfind('\n') + 1);
 }
 
 std::optional<std::vector<news::Standing>> RemoteExecution::standing() const {
@@ -112,6 +131,9 @@ std::optional<std::vector<news::Standing>> RemoteExecution::standing() const {
     all.push_back({news::kDisk, std::move(*disk)});
   }
   all.insert(all.end(), certificates_.standing().begin(), certificates_.standing().end());
+  if (const auto alarm = backups_ ? backups_->alarm(member_.options().site) : std::nullopt) {
+    all.push_back({news::PlantAlarm::kSubject, wire::to_message(*alarm)});
+  }
   for (Posting& lost : paths_.standing()) all.push_back({lost.first, std::move(lost.second)});
   return all;
 }
@@ -120,6 +142,7 @@ task::Task<void> RemoteExecution::watch_orphans() {
   client::Process& process = member_.process();
   while (!process.closed()) {
     co_await process.scheduler().sleep_for(kOrphanPeriod);
+    collect();
     for (const std::string& service : order_) {
       Program& program = programs_.at(service);
       if (!program.registered.is_service || program.unix_pid != 0 || program.stopped) continue;
@@ -146,7 +169,8 @@ void RemoteExecution::restart_orphan(Program& program, bool has_members) {
 task::Task<void> RemoteExecution::watch() {
   while (!member_.process().closed()) {
     collect();
-    co_await member_.process().scheduler().sleep_for(kWatchPeriod);
+    co_await member_.process().scheduler().sleep_for(computing_.is_running() ? kWatchPeriod
+                                                                             : kOrphanPeriod);
   }
 }
 
@@ -158,6 +182,12 @@ void RemoteExecution::collect() {
       if (program.unix_pid != ended.unix_pid) continue;
       program.unix_pid = 0;
       program.last_end = ended;
+      if (program.registered.backup_interval != Duration()) {
+        const bool has_failed = ended.signal != 0 || ended.exit_code != 0;
+        backups_->on_exit(has_failed ? describe_failure(program) : "");
+        // The backup is an event of the plant only if it fails, which the alarm reports.
+        continue;
+      }
       news::ProgramEnded end;
       end.site = member_.options().site.value;
       end.program = service;
@@ -308,6 +338,8 @@ Result<client::Message> RemoteExecution::list(const client::Message&) {
   all.version = runner_.version();
   all.certificates = runner_.certificates();
   all.processors = runner_.processors();
+  all.last_backup = runner_.last_backup();
+  if (backups_ && !all.last_backup) all.last_backup = WallTime();
   if (const auto memory = runner_.memory()) {
     all.memory_free_bytes = memory->free;
     all.memory_total_bytes = memory->total;

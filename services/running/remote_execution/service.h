@@ -15,6 +15,7 @@
 #include "services/clients/authorization/gate.h"
 #include "services/clients/remote_execution/api.h"
 #include "services/running/member/service_member.h"
+#include "services/running/remote_execution/backup_watch.h"
 #include "services/running/remote_execution/certificate_watch.h"
 #include "services/running/remote_execution/computing.h"
 #include "services/running/remote_execution/disk_watch.h"
@@ -76,6 +77,10 @@ class RemoteExecution {
   Result<Started> signal_program(const std::string& service, const std::string& name);
   Result<Program*> find(const std::string& service);
   void collect();
+  /// Starts the backup program if a backup is due.
+  void schedule_backup();
+  /// Returns the last line that a program has printed, or else its exit status.
+  std::string describe_failure(const Program& program);
   ProgramRow describe(const Program& program) const;
   /// What a person's command can change of a program, for the audit trail.
   wire::Values values_of(const std::string& service) const;
@@ -90,6 +95,7 @@ class RemoteExecution {
   PathWatch paths_;
   CertificateWatch certificates_;
   DiskWatch disk_;
+  std::optional<BackupWatch> backups_;  ///< Unset if the site has no scheduled backups.
   bool has_seen_disk_ = false;
 };
 

@@ -38,7 +38,10 @@ RestartRule::~RestartRule() {
 
 void RestartRule::attach(client::GroupView view) {
   parts_->view = std::move(view);
-  if (!parts_->options.sites.empty()) parts_->process->scheduler().spawn(watch(parts_));
+  const std::vector<SiteId>& sites = parts_->options.sites;
+  // A member that fills the only slot has nothing to watch.
+  const bool is_alone = sites.size() == 1 && sites.front() == parts_->process->id().site();
+  if (!sites.empty() && !is_alone) parts_->process->scheduler().spawn(watch(parts_));
 }
 
 void RestartRule::on_view(const client::GroupView& view) {

@@ -22,6 +22,7 @@ cohort_add_test(tst_lot_rules LABEL unit SOURCES tst_lot_rules.cpp DEPS mini_fab
 cohort_add_test(tst_planned_clock LABEL unit SOURCES tst_planned_clock.cpp DEPS mini_fab planning dispatch stations wire base)
 cohort_add_test(tst_waits LABEL unit CUT SOURCES tst_waits.cpp DEPS dispatch stations wire base)
 cohort_add_test(tst_track_in LABEL unit SOURCES tst_track_in.cpp manual_line.h DEPS dispatch stations wire base)
+cohort_add_test(tst_lost_periods LABEL unit SOURCES tst_lost_periods.cpp DEPS dispatch stations wire base)
 cohort_add_test(tst_track_out LABEL unit SOURCES tst_track_out.cpp DEPS dispatch stations wire base)
 cohort_add_test(tst_lot_import LABEL unit SOURCES tst_lot_import.cpp DEPS dispatch stations wire base)
 cohort_add_test(tst_private_routes LABEL unit CUT SOURCES tst_private_routes.cpp DEPS dispatch stations wire base)

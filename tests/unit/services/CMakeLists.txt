@@ -84,6 +84,7 @@ cohort_add_test(tst_added_stations LABEL unit
 cohort_add_test(tst_path_watch LABEL unit
   SOURCES tst_path_watch.cpp
   DEPS remote_execution wire base)
+cohort_add_test(tst_backup_watch LABEL unit SOURCES tst_backup_watch.cpp DEPS remote_execution base)
 cohort_add_test(tst_disk_watch LABEL unit
   SOURCES tst_disk_watch.cpp
   DEPS remote_execution alarms_service store wire base)

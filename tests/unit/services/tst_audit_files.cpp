@@ -4,6 +4,7 @@
 #include <QTemporaryDir>
 #include <QtTest>
 #include <fstream>
+#include <sstream>
 
 #include "services/programs/app/audit_files.h"
 
@@ -41,6 +42,18 @@ std::string contents(const std::vector<fs::path>& files) {
   return std::to_string(check.last() - check.records() + 1) + " to " + std::to_string(check.last());
 }
 
+/// Reads all pages from record `from`, and describes them like contents().
+std::string read_pages(AuditFiles& files, std::uint64_t from) {
+  ChainCheck check;
+  for (auto page = files.read(from); page.first != 0; page = files.read(check.last() + 1)) {
+    std::istringstream lines(std::string(page.lines.begin(), page.lines.end()));
+    for (std::string line; std::getline(lines, line);) {
+      if (const auto sound = check.next(line); !sound) return sound.error().text;
+    }
+  }
+  return std::to_string(check.last() - check.records() + 1) + " to " + std::to_string(check.last());
+}
+
 }  // namespace
 
 class TstAuditFiles : public QObject {
@@ -59,6 +72,30 @@ class TstAuditFiles : public QObject {
     }
     QCOMPARE(files_of(path).size(), std::size_t{1});
     QCOMPARE(contents(files_of(path)), std::string("1 to 9"));
+  }
+
+  void pages_followTheTrailThatWasWrittenLast() {
+    const QTemporaryDir folder;
+    const fs::path path = folder.path().toStdString();
+    AuditFiles files(path);
+    Trail trail;
+    Trail restored;
+    for (int i = 0; i < 4; ++i) {
+      append(trail, 3'000);
+      QVERIFY(files.keep(trail).has_value());
+      if (i == 1) restored = trail;
+    }
+    QCOMPARE(read_pages(files, 1), std::string("1 to 12000"));
+    for (const fs::path& file : files_of(path))
+      fs::last_write_time(file, fs::last_write_time(file) - std::chrono::hours(1));
+    for (int i = 0; i < 2; ++i) {
+      QVERIFY(files.keep(restored).has_value());
+      for (int more = 0; more < 3'500; ++more) restored.append(Event(), WallTime{6});
+    }
+    QVERIFY(files.keep(restored).has_value());
+    QCOMPARE(read_pages(files, 1), std::string("1 to 13000"));
+    fs::remove(files_of(path).front());
+    QCOMPARE(read_pages(files, 1), std::string("1001 to 13000"));
   }
 
   void fullFile_isFollowedByAnother() {

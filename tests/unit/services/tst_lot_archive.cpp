@@ -2,6 +2,7 @@
 // every member across restarts. Method: apply the same random commands with and without an archive,
 // and compare every query about every lot.
 #include <QtTest>
+#include <random>
 
 #include "services/plant_book/types/limits.h"
 #include "services/running/scheduling/adapters/lot_archive_file.h"
@@ -241,6 +242,47 @@ class TstLotArchive : public QObject {
       QVERIFY(state.apply(dispatch::AddBottle{name(i), resist, 1000}, 12'000).refused);
     }
     QVERIFY(dispatch::PlantBook::decode(state.book().encode()).has_value());
+  }
+
+  void changedBit_isNeverShownAsData() {
+    const stations::PlantModel& model = test::bay();
+    test::RandomPlant plant(model, 5);
+    const QString path = new_file();
+    std::map<std::string, dispatch::Lot> lots;
+    {
+      Member member(model, path);
+      member.apply(dispatch::KeepArchive{{2, 2, dispatch::kKeptForEver}}, 0);
+      for (int i = 0; i < 1500; ++i) {
+        const dispatch::Command command = plant.next();
+        plant.book.apply(command, plant.at);
+        member.apply(command, plant.at);
+      }
+      member.write();
+      for (const std::uint64_t serial : member.archive->serials({}, 0, 1000).value()) {
+        const dispatch::Lot lot = *member.archive->lot(serial).value();
+        lots[lot.id] = lot;
+      }
+    }
+    QVERIFY(lots.size() > 5);
+    QFile original(path);
+    QVERIFY(original.open(QIODevice::ReadOnly));
+    const QByteArray bytes = original.readAll();
+    std::mt19937 random(1);
+    for (int flips = 0; flips < 100;) {
+      QByteArray changed = bytes;
+      char& byte =
+          changed[static_cast<qsizetype>(random() % static_cast<std::size_t>(bytes.size()))];
+      if (byte == 0) continue;
+      byte = static_cast<char>(byte ^ (1 << (flips++ % 8)));
+      QFile copy(new_file());
+      QVERIFY(copy.open(QIODevice::WriteOnly) && copy.write(changed) > 0 && copy.flush());
+      const auto archive = LotArchiveFile::open(copy.fileName().toStdString());
+      if (!archive || (*archive)->was_damaged_at_open() || (*archive)->damage()) continue;
+      for (const auto& [name, lot] : lots) {
+        QCOMPARE((*archive)->find(name).value(), std::optional(lot.serial));
+        QVERIFY((*archive)->lot(lot.serial).value() == lot);
+      }
+    }
   }
 
   void purge_removesOnlyExpiredLotsAndTheirSteps() {

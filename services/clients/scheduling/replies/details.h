@@ -7,6 +7,7 @@
 #include <type_traits>
 #include <vector>
 
+#include "services/catalog/lost_period.h"
 #include "services/clients/scheduling/replies/history_rows.h"
 #include "services/clients/scheduling/replies/rows.h"
 
@@ -165,8 +166,9 @@ struct LotDetail : LotRow {
   std::optional<NextStepRow> next_step = {};
   std::vector<std::string> user_texts = {};  ///< As in Why.
   std::int64_t port = 0;  ///< The load port confirmed at track-in; zero if there is none.
-  std::string messages_station = {};      ///< As in Why.
-  std::optional<QueueStatus> queue = {};  ///< As in Why.
+  std::string messages_station = {};                   ///< As in Why.
+  std::optional<QueueStatus> queue = {};               ///< As in Why.
+  std::vector<catalog::LostPeriod> lost_periods = {};  ///< The periods that affect this lot.
   bool operator==(const LotDetail&) const = default;
 
   template <typename Self>
@@ -179,6 +181,7 @@ struct LotDetail : LotRow {
     io.unless_default("dedications", x.dedications), io.unless_default("reworks", x.reworks);
     io.unless_default("notes", x.notes), io.unless_default("omitted_notes", x.omitted_notes);
     HistoryPage::fields(io, x.page), io("next_step", x.next_step);
+    io.unless_default("lost_periods", x.lost_periods);
     if (!std::is_const_v<Self> || !x.user_texts.empty())
       io.each("user_texts", "text", x.user_texts);
     io("plant_time_ms", x.plant_time_ms);

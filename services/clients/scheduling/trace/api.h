@@ -83,7 +83,7 @@ struct Trace {
   /// A reason why the list may be incomplete or inexact.
   struct Warning {
     /// "name-unknown", "details-missing", "times-estimated", "archive-purged",
-    /// "archive-incomplete" or "history-incomplete".
+    /// "archive-incomplete", "history-incomplete" or "lost-period".
     std::string kind;
     std::string text;
     std::optional<WallTime> until = {};  ///< End of the period that the warning concerns.

@@ -59,6 +59,8 @@ task::Task<Exit> save_traveler(Context context, PrintOptions options) {
                         std::string(services::catalog::cause::kTargetChanged)};
     co_return failed(context, changed, false);
   }
+  if (auto allowed = warn_about(context, lot->lost_periods); !allowed)
+    co_return failed(context, allowed.error(), false);
   co_return save_printed_page(context, traveler_page(*lot, *models, calendar()), options.html);
 }
 

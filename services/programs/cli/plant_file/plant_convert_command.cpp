@@ -133,6 +133,11 @@ void write_lot_table(std::ostream& out, const std::vector<simulation::LiveLot>& 
 }
 
 Result<void> write_conversion(const ConvertOptions& options, const Conversion& result) {
+  // A new file describes a new plant, so the mark of a deleted file of the same name must go.
+  std::error_code ignored;
+  if (!std::filesystem::exists(options.output, ignored)) {
+    std::filesystem::remove(config::outer_mark_path(options.output), ignored);
+  }
   if (options.lots.empty()) return config::write_file(options.output, result.plant_text);
   // Open the table first, so that neither file changes if one of the paths is wrong.
   auto lots = config::OutputFile::create(options.lots);

@@ -20,6 +20,7 @@
 #include "services/programs/cli/certificate_report.h"
 #include "services/programs/cli/command.h"
 #include "services/programs/cli/commands.h"
+#include "services/programs/cli/plant_file/data_commands.h"
 #include "services/programs/cli/plant_file/plant_convert_command.h"
 #include "services/programs/cli/plant_file/plant_new_command.h"
 #include "services/programs/cli/plant_file/plant_run_command.h"
@@ -216,7 +217,7 @@ task::Task<Result<ApplyPreview>> preview_change(Context context, bool lifts_rest
         fmt::format(
             "cannot apply the plant file: its model has {} bytes, but a running plant "
             "accepts at most {}; shorten the steps' instructions, or restart the plant with "
-            "this file",
+            "this file and fab.require_apply = false",
             bytes, services::operators::limits::kBodyBytes));
   }
   scheduling::Foresight::Question question;
@@ -332,12 +333,13 @@ void add_plant_run_command(CLI::App& plant, Invocation& invocation) {
 }  // namespace
 
 void add_plant_file_commands(CLI::App& app, Invocation& invocation) {
-  CLI::App* const plant =
-      app.add_subcommand("plant", "Create, check, run and apply the plant file");
+  CLI::App* const plant = app.add_subcommand(
+      "plant", "Create, check and apply the plant file; run and back up a plant");
   plant->require_subcommand(1);
   add_plant_new_command(*plant, invocation);
   add_plant_convert_command(*plant, invocation);
   add_plant_run_command(*plant, invocation);
+  add_plant_data_commands(*plant, invocation);
 
   const auto file = std::make_shared<std::filesystem::path>();
   const auto is_for_simulation = std::make_shared<bool>(false);

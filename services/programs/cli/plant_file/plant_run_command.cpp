@@ -9,11 +9,14 @@
 #include <system_error>
 #include <vector>
 
+#include "platform/base/editions.h"
 #include "platform/client/adapters/host.h"
 #include "platform/config/version.h"
 #include "services/clients/remote_execution/api.h"
 #include "services/clients/scheduling/api.h"
+#include "services/plant_book/rules/recovery.h"
 #include "services/programs/cli/invocation.h"
+#include "services/programs/cli/plant_file/data_commands.h"
 #include "services/programs/cli/plant_file/first_commands.h"
 #include "services/programs/cli/plant_file/site_supervisor.h"
 #include "services/programs/cli/shell_quote.h"
@@ -51,7 +54,9 @@ std::string find_run_obstacle(const config::PlantFile& plant) {
   return {};
 }
 
-task::Task<std::vector<std::string>> list_starting_services(Context context) {
+/// Also copies scheduling's last reply to `scheduling`.
+task::Task<std::vector<std::string>> list_starting_services(
+    Context context, services::scheduling::State* scheduling) {
   std::vector<std::string> names;
   for (const config::Service& service : context.plant().services) {
     const Result<client::GroupView> view = co_await context.process().look_up(service.name);
@@ -59,6 +64,7 @@ task::Task<std::vector<std::string>> list_starting_services(Context context) {
     if (is_ready && service.name == services::scheduling::kGroup) {
       const auto state =
           co_await services::scheduling::ask<services::scheduling::State>(context.process());
+      if (state) *scheduling = *state;
       is_ready = state && state->open;
     }
     if (!is_ready) names.push_back(service.name);
@@ -87,12 +93,20 @@ task::Task<Exit> await_all_services(Context context, Printer* printer) {
   const MonotonicTime notice_at = scheduler.now() + kSlowStartupNoticeDelay;
   bool has_reported = false;
   while (!context.host().stopping()) {
-    const std::vector<std::string> names = co_await list_starting_services(context);
+    services::scheduling::State scheduling;
+    const std::vector<std::string> names = co_await list_starting_services(context, &scheduling);
     if (names.empty()) {
       co_await await_plant_file(context, printer);
+      for (const auto& period : scheduling.lost_periods) {
+        if (period.is_open()) printer->problem("warning: " + period.describe());
+      }
+      if (scheduling.is_paused) printer->problem(services::dispatch::kPausedText);
       co_return Exit::kOk;
     }
-    if (!has_reported && scheduler.now() >= notice_at) {
+    if (scheduling.waits_for_clock) {
+      if (!std::exchange(has_reported, true)) printer->problem(scheduling.starting);
+      co_await scheduler.sleep_for(seconds(1));
+    } else if (!has_reported && scheduler.now() >= notice_at) {
       has_reported = true;
       const auto logs = config::log_directory(context.plant(), context.host().site().number);
       printer->problem(fmt::format("still waiting for {}; see the logs in {}",
@@ -164,9 +178,15 @@ Exit run_plant_on_this_host(const std::filesystem::path& path, bool json, Printe
   }
   if (const auto warning = config::quick_build_warning(plant->stations.size()))
     printer.problem(*warning);
+  if (plant->backup) {
+    warn_about_shared_disk(*plant, plant->backup->directory, printer);
+  } else if (plant->plant.edition != kNoEdition) {
+    printer.warning("the plant makes no backups; add the table [backup] to its file");
+  }
   std::error_code ignored;  // Without the folder, starting the daemon fails with a message.
   const auto programs = std::filesystem::read_symlink("/proc/self/exe", ignored).parent_path();
-  const bool is_new = !std::filesystem::exists(plant->plant.data_directory, ignored);
+  const bool is_new =
+      !std::filesystem::exists(config::database_path(*plant, plant->sites.front().number), ignored);
   const SupervisorHandlers handlers{
       .wait_until_ready = [&] { return probe_readiness(*plant, printer); },
       .on_ready = [&] { announce_ready(*plant, programs, is_new, json, printer); },

@@ -171,6 +171,7 @@ class TravelerWriter {
     const auto add = [&html](const std::string& text) {
       html += "<p class=\"alert\">" + escape_multiline(text) + "</p>\n";
     };
+    for (const auto& period : lot_.lost_periods) add("INCOMPLETE: " + period.describe());
     if (route_ == nullptr) return html;
     for (const LotDetail::Hold& hold : lot_.holds) {
       if (hold.step <= lot_.step) add("ON HOLD: " + hold.reason);

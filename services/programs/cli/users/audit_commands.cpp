@@ -2,9 +2,11 @@
 #include <fmt/format.h>
 
 #include <limits>
+#include <sstream>
 
 #include "platform/config/files.h"
 #include "services/clients/authorization/chain.h"
+#include "services/clients/operators/service_call.h"
 #include "services/clients/operators/trail_reading.h"
 #include "services/programs/cli/command.h"
 #include "services/programs/cli/commands.h"
@@ -63,11 +65,63 @@ task::Task<Exit> list_records(Context context, AuditOptions options) {
   co_return Exit::kOk;
 }
 
+/// Checks the lines of the whole trail in order, and prints them if asked to.
+struct TrailReader {
+  const Context& context;
+  bool prints;
+  operators::ChainCheck check = {};
+  Result<void> sound = {};  ///< The first fault.
+  std::uint64_t next = 1;
+
+  void take(std::uint64_t number, std::string_view line) {
+    if (number < next) return;
+    if (number > next && next == 1) {
+      context.printer->warning(fmt::format(
+          "records 1 to {} are not stored at this site; use another --site, or the archived files",
+          number - 1));
+    }
+    next = number + 1;
+    if (sound) sound = check.next(line);
+    // An export ends before the first record that cannot be trusted.
+    if (sound && prints) context.line(line);
+  }
+};
+
+/// Reads the site's audit files up to the records that the service itself keeps, and then those.
+task::Task<Result<void>> read_whole_trail(Context context, TrailReader* reader) {
+  operators::prefer_local_reads(context.process());
+  while (reader->sound) {
+    const operators::TrailQuery recent{reader->next};
+    const auto page = co_await operators::ask(context.process(), recent);
+    if (!page) co_return std::unexpected(page.error());
+    if (page->records.empty()) break;
+    const auto kept = static_cast<std::uint64_t>(page->records.front().fields_of.integer("number"));
+    for (std::uint64_t before = 0; reader->next < kept && reader->next != before;) {
+      const operators::StoredLinesQuery older{before = reader->next};
+      const auto stored = co_await operators::ask(context.process(), older);
+      if (!stored && stored.error().code != Errc::kRefused)
+        co_return std::unexpected(stored.error());
+      if (!stored) break;
+      std::istringstream lines(std::string(stored->lines.begin(), stored->lines.end()));
+      std::string line;
+      for (auto number = stored->first; number < kept && std::getline(lines, line); ++number)
+        reader->take(number, line);
+    }
+    std::uint64_t number = kept;
+    for (const TrailRow& record : page->records) reader->take(number++, record.line);
+  }
+  co_return context.printer->check_strict();
+}
+
 task::Task<Exit> export_records(Context context) {
-  AuditOptions all;
-  all.count = std::numeric_limits<std::int64_t>::max();
-  context.json = true;
-  return list_records(std::move(context), all);
+  TrailReader reader{context, /*prints=*/true};
+  const Result<void> read = co_await read_whole_trail(context, &reader);
+  if (!read) co_return failed(context, read.error(), false);
+  if (reader.sound) co_return Exit::kOk;
+  context.printer->problem(fmt::format(
+      "the export is incomplete: {}. Use another --site, or the audit files of a backup",
+      harmless(reader.sound.error().text)));
+  co_return Exit::kRefused;
 }
 
 Exit verdict(Printer& printer, bool json, const operators::ChainCheck& check,
@@ -95,14 +149,10 @@ Exit verdict(Printer& printer, bool json, const operators::ChainCheck& check,
 }
 
 task::Task<Exit> verify_plant(Context context) {
-  const auto records = co_await operators::read_trail(context.process(), 1);
-  if (!records) co_return failed(context, records.error(), false);
-  operators::ChainCheck check;
-  Result<void> sound;
-  for (const TrailRow& record : *records) {
-    if (sound) sound = check.next(record.line);
-  }
-  co_return verdict(*context.printer, context.json, check, sound);
+  TrailReader reader{context, /*prints=*/false};
+  const Result<void> read = co_await read_whole_trail(context, &reader);
+  if (!read) co_return failed(context, read.error(), false);
+  co_return verdict(*context.printer, context.json, reader.check, reader.sound);
 }
 
 Exit verify_files(const std::vector<std::string>& files, bool json, Printer& printer) {
@@ -139,18 +189,23 @@ void add_audit_commands(CLI::App& app, Invocation& invocation) {
                   "List the latest commands and their outcomes (default)", list_records);
   shown->add_option("--last", shown.options.count, "number of records (default 50)")
       ->type_name("N");
-  add_command(*audit, invocation, "export", "Print all stored records, one JSON object per line",
-              export_records);
+  // A long trail takes longer than --timeout.
+  audit->add_subcommand("export", "Print the whole trail, one JSON object per line")
+      ->callback([&invocation] {
+        invocation.run = export_records;
+        invocation.follows = true;
+      });
   const auto files = std::make_shared<std::vector<std::string>>();
   CLI::App* const verify = audit->add_subcommand(
       "verify",
       "Check that no record was changed, removed or inserted; reports the first bad record");
   verify->add_option(
       "FILES", *files,
-      "files from a site's audit folder, in order (default: the running service's records)");
+      "files from a site's audit folder, in order (default: the running plant's whole trail)");
   verify->callback([&invocation, files] {
     if (files->empty()) {
       invocation.run = verify_plant;
+      invocation.follows = true;
       return;
     }
     invocation.offline = [files](const Invocation& asked, Printer& printer) {

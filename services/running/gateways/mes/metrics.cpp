@@ -115,6 +115,11 @@ void write_sites(const std::vector<remote_execution::Programs>& sites, std::stri
   for (const Programs& site : sites) {
     if (site.disk_total_bytes) size.add(site_label(site), *site.disk_total_bytes);
   }
+  MetricWriter backup(out, "cohort_last_backup_timestamp_seconds",
+                      "Time of the last verified backup; 0 if there is none yet");
+  for (const Programs& site : sites) {
+    if (site.last_backup) backup.add(site_label(site), site.last_backup->ns / 1'000'000'000);
+  }
   MetricWriter expiry(out, "cohort_certificate_expiry_timestamp_seconds",
                       "Earliest expiry of the certificate files; 0 if they are unusable");
   for (const Programs& site : sites) {

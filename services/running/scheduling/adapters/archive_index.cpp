@@ -25,7 +25,10 @@ constexpr const char* kCreateIndexTables =
     " undetailed_from INTEGER, undetailed_to INTEGER) STRICT;"
     "CREATE TABLE wafer_ids (id TEXT, lot INTEGER, PRIMARY KEY (id, lot)) STRICT, WITHOUT ROWID;"
     "CREATE TABLE wafer_holders (origin INTEGER, lot INTEGER, PRIMARY KEY (origin, lot))"
-    " STRICT, WITHOUT ROWID";
+    " STRICT, WITHOUT ROWID;"
+    // These second copies let SQLite's integrity check find a changed row.
+    "CREATE INDEX wafer_ids_by_lot ON wafer_ids (lot);"
+    "CREATE INDEX wafer_holders_by_lot ON wafer_holders (lot)";
 constexpr const char* kDeletePurgedRows =
     "DELETE FROM job_summaries"
     " WHERE NOT EXISTS (SELECT 1 FROM entries WHERE entries.lot = job_summaries.lot);"
@@ -57,16 +60,31 @@ Result<std::vector<std::uint64_t>> read_serials(sqlite::Statement& rows) {
   return lots;
 }
 
-/// Decodes a row of job_summaries.
+/// Returns the value of the column `bits`: the filters, followed by a checksum of the whole row.
+Bytes encode_bits(std::uint64_t lot, const JobSummary& summary) {
+  std::uint64_t digest = dispatch::next_digest(lot, summary.bits);
+  for (const TimeSpan& span : {summary.dated, summary.undated, summary.undetailed}) {
+    for (const std::int64_t time : {span.first_ms, span.last_ms}) {
+      digest = dispatch::next_digest(digest ^ static_cast<std::uint64_t>(time), {});
+    }
+  }
+  Bytes bytes(summary.bits.begin(), summary.bits.end());
+  for (int shift = 0; shift < 64; shift += 8)
+    bytes.push_back(static_cast<std::uint8_t>(digest >> shift));
+  return bytes;
+}
+
+/// Decodes a row of job_summaries. A damaged row matches everything, so the lot itself is read.
 JobSummary summary_at(const sqlite::Statement& row) {
   JobSummary summary;
   summary.dated = {row.integer(2), row.integer(3)};
   summary.undated = {row.integer(4), row.integer(5)};
   summary.undetailed = {row.integer(6), row.integer(7)};
   const ByteView bits = row.view(1);
-  if (bits.size() == summary.bits.size()) {
-    std::ranges::copy(bits, summary.bits.begin());
-  } else {
+  std::copy_n(bits.begin(), std::min(bits.size(), summary.bits.size()), summary.bits.begin());
+  // Release 0.4 wrote no checksum.
+  if (bits.size() != summary.bits.size() &&
+      !std::ranges::equal(bits, encode_bits(unsigned_at(row, 0), summary))) {
     summary.match_everything();
   }
   return summary;
@@ -110,7 +128,7 @@ class ArchiveIndex::Batch {
     sqlite::Statement insert =
         database_.prepare("INSERT OR REPLACE INTO job_summaries VALUES (?, ?, ?, ?, ?, ?, ?, ?)");
     for (const auto& [lot, summary] : summaries_) {
-      insert.bind(to_column(lot)).bind_borrowed(summary.bits);
+      insert.bind(to_column(lot)).bind(ByteView(encode_bits(lot, summary)));
       for (const TimeSpan& span : {summary.dated, summary.undated, summary.undetailed}) {
         insert.bind(span.first_ms).bind(span.last_ms);
       }

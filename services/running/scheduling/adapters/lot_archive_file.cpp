@@ -20,6 +20,12 @@ constexpr std::int64_t kVersion = 1;
 constexpr int kBusyTimeoutMs = 5000;
 constexpr int kMaxOldArchives = 4;  // Number of renamed archives to keep.
 constexpr const char* kDamaged = "damaged";
+/// A larger file would delay the start. Its entries are checked as they are read, and by backups.
+constexpr std::uintmax_t kMaxCheckedBytes = std::uintmax_t{64} << 20U;
+/// The last column is the previous entry's digest, which is null if that entry has been purged.
+constexpr std::string_view kSelectEntries =
+    "SELECT number, digest, content, iif(number = 1, 0, (SELECT digest FROM entries AS previous"
+    " WHERE previous.number = entries.number - 1)) FROM entries ";
 /// Database schema. `name`, `state` and `over_ms` are set only for closed lots. `lot` is the lot's
 /// serial number, and `parent` is the serial number of the lot from which it inherits steps.
 constexpr const char* kTables =
@@ -58,7 +64,11 @@ LotArchiveFile::LotArchiveFile(std::filesystem::path path)
       database_([this](const sqlite::Failure& failure) { return classify(failure); }) {}
 
 Error LotArchiveFile::classify(const sqlite::Failure& failure) const {
-  if (failure.is_corrupt() || failure.is_unreadable()) return mark_damaged(failure.message).error();
+  // The statements are constant, so SQLite can reject one only if the stored schema is damaged.
+  if (failure.is_corrupt() || failure.is_unreadable() ||
+      (failure.code == SQLITE_ERROR && failure.operation == sqlite::Operation::kPrepare)) {
+    return mark_damaged(failure.message).error();
+  }
   return {Errc::kIo, fmt::format("{}: {}", path_.native(), failure.message)};
 }
 
@@ -77,6 +87,28 @@ Result<ArchiveContent> LotArchiveFile::decode_stored(ByteView content) const {
   Result<ArchiveContent> decoded = dispatch::decode_content(content);
   if (!decoded) return mark_damaged("invalid entry: " + decoded.error().text);
   return decoded;
+}
+
+Result<void> LotArchiveFile::check_entry(const sqlite::Statement& row) const {
+  if (row.is_null(3)) return {};
+  if (dispatch::next_digest(read(row.integer(3)), row.view(2)) == read(row.integer(1))) return {};
+  return mark_damaged(fmt::format("entry {} has changed", row.integer(0)));
+}
+
+void LotArchiveFile::check_file() const {
+  std::error_code unknown;
+  if (std::filesystem::file_size(path_, unknown) > kMaxCheckedBytes) return;
+  sqlite::Statement problems = database_.prepare("PRAGMA integrity_check(1)");
+  if (problems.step() && problems.text(0) != "ok") mark_damaged(problems.text(0));
+  if (!problems.run()) return;
+  sqlite::Statement rows = database_.prepare(kSelectEntries);
+  while (rows.step() && check_entry(rows)) {
+  }
+  static_cast<void>(rows.finish());
+}
+
+bool LotArchiveFile::has_purged() const {
+  return database_.integer("SELECT 1 FROM entries WHERE lot IS NULL").value_or(0) == 1;
 }
 
 /// Checkpoints the WAL and syncs both files. Runs on a background thread. Returns kFailed after a
@@ -112,6 +144,7 @@ Result<std::unique_ptr<LotArchiveFile>> LotArchiveFile::open(const std::filesyst
   file->was_damaged_at_open_ = file->damage_.has_value();
   if (file->damage_) usable = file->discard();
   if (!usable) return std::unexpected(usable.error());
+  file->check_file();
   return file;
 }
 
@@ -311,14 +344,15 @@ Result<ArchivePosition> LotArchiveFile::position_at(std::uint64_t number) const 
 
 Result<std::vector<ArchiveEntry>> LotArchiveFile::entries_after(std::uint64_t number,
                                                                 std::size_t bytes) const {
-  sqlite::Statement rows = database_.prepare(
-      "SELECT number, digest, content FROM entries WHERE number > ? ORDER BY number");
+  sqlite::Statement rows =
+      database_.prepare(std::string(kSelectEntries) + "WHERE number > ? ORDER BY number");
   rows.bind(stored(number));
   std::vector<ArchiveEntry> entries;
   std::size_t taken = 0;
   while ((entries.empty() || taken < bytes) && rows.step()) {
     entries.push_back({read(rows.integer(0)), read(rows.integer(1)), rows.bytes(2)});
     // Never send a corrupt entry to another member.
+    if (auto intact = check_entry(rows); !intact) return std::unexpected(intact.error());
     if (auto valid = decode_stored(entries.back().content); !valid) {
       return std::unexpected(valid.error());
     }
@@ -365,11 +399,12 @@ Result<std::optional<std::uint64_t>> LotArchiveFile::find(std::string_view name)
 
 Result<std::optional<dispatch::Lot>> LotArchiveFile::lot(std::uint64_t serial) const {
   sqlite::Statement row =
-      database_.prepare("SELECT content FROM entries WHERE lot = ? AND state IS NOT NULL");
+      database_.prepare(std::string(kSelectEntries) + "WHERE lot = ? AND state IS NOT NULL");
   row.bind(stored(serial));
   const bool is_there = row.step();
-  const Bytes bytes = is_there ? row.bytes(0) : Bytes();
-  if (auto done = row.finish(); !done) return std::unexpected(done.error());
+  const Bytes bytes = is_there ? row.bytes(2) : Bytes();
+  if (auto done = is_there ? check_entry(row) : row.finish(); !done)
+    return std::unexpected(done.error());
   if (!is_there) {
     const auto listed = database_.integer(fmt::format(
         "SELECT count(*) FROM entries INDEXED BY lots WHERE state IS NOT NULL AND lot = {}",
@@ -397,13 +432,14 @@ Result<dispatch::ArchivedSteps> LotArchiveFile::earlier_history(std::uint64_t se
 /// Appends the lot's archived steps and notes, starting with those it inherited at a split.
 Result<void> LotArchiveFile::add_history(std::uint64_t serial, std::uint64_t before,
                                          dispatch::ArchivedSteps& history) const {
-  sqlite::Statement rows = database_.prepare(
-      "SELECT number, content FROM entries WHERE lot = ? AND number < ?"
-      " AND state IS NULL ORDER BY number");
+  sqlite::Statement rows =
+      database_.prepare(std::string(kSelectEntries) +
+                        "WHERE lot = ? AND number < ? AND state IS NULL ORDER BY number");
   rows.bind(stored(serial)).bind(stored(before));
   while (rows.step()) {
     const std::uint64_t number = read(rows.integer(0));
-    Result<ArchiveContent> content = decode_stored(rows.bytes(1));
+    if (auto intact = check_entry(rows); !intact) return intact;
+    Result<ArchiveContent> content = decode_stored(rows.bytes(2));
     if (!content) return std::unexpected(content.error());
     if (const auto* const shared = std::get_if<dispatch::InheritedSteps>(&*content)) {
       if (auto done = add_history(shared->parent, number, history); !done) return done;

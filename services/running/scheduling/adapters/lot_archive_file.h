@@ -48,6 +48,7 @@ class LotArchiveFile final : public scheduling::LotArchive {
   Result<std::vector<std::uint64_t>> possible_holders_of_id(std::string_view id) const override {
     return index_.possible_holders_of_id(id);
   }
+  bool has_purged() const override;
   bool has_gap() const override { return index_.has_gap(); }
 
  private:
@@ -60,6 +61,10 @@ class LotArchiveFile final : public scheduling::LotArchive {
   Result<void> set_aside();
   std::unexpected<Error> mark_damaged(std::string_view reason) const;
   Result<dispatch::ArchiveContent> decode_stored(ByteView content) const;
+  /// Checks a row of kSelectEntries against the digest of the entry before it.
+  Result<void> check_entry(const sqlite::Statement& row) const;
+  /// Checks the indexes and all entries. A failure is available from damage().
+  void check_file() const;
   Error classify(const sqlite::Failure& failure) const;
   Result<void> insert(const dispatch::ArchiveEntry& entry, const dispatch::ArchiveContent& content);
   Result<void> purge(dispatch::PlantTime before_ms, std::uint64_t number);

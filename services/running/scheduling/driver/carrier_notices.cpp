@@ -111,7 +111,7 @@ task::Task<void> CarrierNotices::Shared::run(std::shared_ptr<Shared> shared) {
     }
     const bool is_due = process.scheduler().now() - shared->groups_at >= kGroupsPeriod;
     if (is_driver && has_ports && is_due) co_await detect_restarts(shared);
-    Duration pause = kNoticePeriod;
+    Duration pause = has_ports ? kNoticePeriod : shared->state.poll_interval(kNoticePeriod);
     std::optional<Notice> notice;
     if (is_driver && !shared->stopped) notice = shared->next_notice();
     if (notice) {

@@ -220,6 +220,15 @@ bool Driver::needs_tick() const {
   return sent_time_ms_ < *next || idle >= kTickPeriod;
 }
 
+Duration Driver::tick_delay() const {
+  if (!drives() || !state_.is_real_time() || !shared_->under_way.empty()) return kTickPeriod;
+  Duration delay = time_sent_at_ + kTickAtLeast - member_.process().scheduler().now();
+  if (const auto next = state_.book().next_tick()) {
+    delay = std::min(delay, millis(std::min<dispatch::PlantTime>(*next - plant_now(), 1000)));
+  }
+  return std::max(delay, kTickPeriod);
+}
+
 task::Task<void> Driver::tick(std::shared_ptr<Shared> shared) {
   task::Scheduler& scheduler = member_.process().scheduler();
   time_sent_at_ = scheduler.now();
@@ -234,7 +243,7 @@ task::Task<void> Driver::tick(std::shared_ptr<Shared> shared) {
       }
       look();
     }
-    co_await scheduler.sleep_for(kTickPeriod);
+    co_await scheduler.sleep_for(tick_delay());
   }
 }
 

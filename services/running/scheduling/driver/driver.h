@@ -86,6 +86,8 @@ class Driver {
   /// Builds the update for a command, with the current plant time.
   client::Message timed_change(const dispatch::Command& command);
   bool needs_tick() const;
+  /// Returns the time until the next call of needs_tick().
+  Duration tick_delay() const;
   task::Task<void> watch_orders(std::shared_ptr<Shared> shared);
 
   ServiceMember& member_;

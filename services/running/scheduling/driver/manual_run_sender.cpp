@@ -5,7 +5,30 @@
 #include <string>
 #include <utility>
 
+#include "platform/tools/group_rpc.h"
+#include "sensors/api.h"
+#include "services/plant_book/types/limits.h"
+
 namespace cohort::services::scheduling {
+
+namespace {
+
+/// Returns false if the sensor history has only one member, and that member does not confirm that
+/// all that it has received is on disk. A member answers a digest query only then.
+task::Task<bool> survives_a_crash(client::Process& process) {
+  constexpr std::int64_t kNoHours = INT32_MAX;
+  const Result<client::GroupView> view = co_await process.look_up(sensors::protocol::kGroup);
+  if (!view || view->members.size() > 1) co_return view.has_value();
+  client::Destinations to;
+  to.groups.push_back(view->group);
+  client::Message query = wire::to_message(sensors::DigestQuery{kNoHours});
+  const tools::CallOptions options{.order = client::Order::kTotal, .timeout = seconds(5)};
+  const auto replies = co_await tools::call(process, std::move(to), sensors::protocol::kDigest,
+                                            std::move(query), options);
+  co_return replies.has_value();
+}
+
+}  // namespace
 
 void ManualRunSender::update() {
   if (is_running_ || !context_->is_active() || context_->book().manual.unsent_runs.empty()) return;
@@ -34,6 +57,11 @@ task::Task<bool> ManualRunSender::send_next() {
   for (std::size_t index = 0; sent && index < messages.size(); ++index) {
     sent =
         co_await send_to_history(context_->process, messages[index].first, messages[index].second);
+  }
+  // The book keeps the run while the history's disk is full, but must not fill up itself.
+  if (sent && context_->book().manual.unsent_runs.size() < dispatch::limits::kMaxUnsentRuns / 2) {
+    const bool is_safe = co_await survives_a_crash(context_->process);
+    if (!is_safe) co_return false;
   }
   if (!context_->is_active()) co_return false;
   if (sent) {

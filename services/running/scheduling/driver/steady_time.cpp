@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "services/running/scheduling/state/restart_info.h"
+
 namespace cohort::services::scheduling {
 
 using stations::PlantClock;
@@ -45,7 +47,8 @@ PlantTime SteadyTime::update(const PlantClock& clock, const Readings& readings) 
     const PlantTime max_step = plant_ms(clock, kMaxClockStep);
     // Only the driver's time may jump forward, for example after a system suspend. The other
     // members follow the driver.
-    const bool may_go_ahead = readings.is_driver && last_->is_driver;
+    const bool may_go_ahead =
+        readings.is_driver && last_->is_driver && now_ms - expected <= plant_ms(clock, kMaxOutage);
     if (expected - now_ms > max_step || (!may_go_ahead && now_ms - expected > max_step)) {
       resume_from(expected);
     }

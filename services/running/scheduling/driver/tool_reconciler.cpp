@@ -91,7 +91,7 @@ task::Task<void> reconcile_tools(std::shared_ptr<DriverContext> context) {
   std::set<std::string> asked_for_baseline;
   while (!context->stopped && !context->process.closed()) {
     if (!std::exchange(context->have_tools_changed, false)) {
-      co_await scheduler.sleep_for(kNewToolPollInterval);
+      co_await scheduler.sleep_for(context->state.poll_interval(kNewToolPollInterval));
       continue;
     }
     // Rebuilding the set drops removed stations, which may be added again.
@@ -105,7 +105,7 @@ task::Task<void> reconcile_tools(std::shared_ptr<DriverContext> context) {
         scheduler.spawn(reconcile_tool(context, name, running));
       }
     }
-    co_await scheduler.sleep_for(kNewToolPollInterval);
+    co_await scheduler.sleep_for(context->state.poll_interval(kNewToolPollInterval));
   }
 }
 

@@ -97,7 +97,9 @@ task::Task<void> VehicleNotices::run(std::shared_ptr<Shared> shared) {
     } else {
       shared->is_current = true;
     }
-    co_await member_.process().scheduler().sleep_for(kLookPeriod);
+    co_await member_.process().scheduler().sleep_for(state_.book().book().model.has_manual_transport
+                                                         ? state_.poll_interval(kLookPeriod)
+                                                         : kLookPeriod);
   }
 }
 

@@ -84,6 +84,7 @@ void SchedulingService::assemble_once(MonotonicTime since_majority, std::uint32_
       [](const auto& left, const auto& right) { return left.second < right.second; });
   client::Message change;
   const bool has_book = comparison.adopted() || longest->second == LogPosition{};
+  if (waits_for_clock(level)) return;
   if (is_restored || (has_book && FeatureSet(level).has(feature::kGroupLog))) {
     change = make_resume(std::max(level, feature::kGroupLog.level));
   } else if (has_book) {
@@ -177,8 +178,10 @@ client::Message SchedulingService::not_yet() const {
   return client::Message()
       .set("ok", false)
       .set("not_yet", true)
-      .set("error", fmt::format("scheduling is starting: {}; try again in a moment",
-                                state_.comparison().waits_for(options_.member.sites)));
+      .set("error", !clock_wait_.empty()
+                        ? clock_wait_
+                        : fmt::format("scheduling is starting: {}; try again in a moment",
+                                      state_.comparison().waits_for(options_.member.sites)));
 }
 
 /// Those of the oldest member's host count. What is refused comes again with the next look.

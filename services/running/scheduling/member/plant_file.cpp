@@ -47,6 +47,14 @@ void SchedulingService::compare_plant_file() {
     member_.log("plant file ignored: " + file_refusal_);
     return;
   }
+  if (options_.requires_apply) {
+    note_file(
+        fmt::format("the file at site {} differs from the applied model, which stays in effect. "
+                    "Restore the file, or run: cohort plant apply",
+                    options_.member.site.value));
+    member_.log("plant file ignored: " + file_refusal_);
+    return;
+  }
   if (!member_.oldest()) {
     member_.log("this site's plant file differs from the active model");
     return;

@@ -1,5 +1,7 @@
 // Recovery after a total restart (level 4 and higher): generates new order keys, computes the
 // outage duration and raises restart alarms.
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cmath>
 #include <utility>
@@ -10,6 +12,7 @@
 #include "platform/wire/view_records.h"
 #include "services/plant_book/rules/recovery.h"
 #include "services/running/scheduling/member/service.h"
+#include "services/running/scheduling/queries/answers.h"
 
 namespace cohort::services::scheduling {
 
@@ -24,6 +27,9 @@ constexpr Duration kMaxClockDrift = seconds(1);
 constexpr Duration kRestartAlarmDuration = std::chrono::hours(1);
 /// A condition report that is further ahead of the book's time came from a wrong host clock.
 constexpr Duration kMaxReportLead = seconds(5);
+
+/// A clock that is this far behind the last entry, or that entry's date, is wrong.
+constexpr Duration kMaxClockSetback = std::chrono::days(1);
 
 constexpr const char* kUnknownQueueTime =
     "queue time unknown: the host clocks do not show how long the plant was down";
@@ -74,6 +80,42 @@ RestartInfo stamped_info(const SchedulingState& state, const client::Message& st
   return info;
 }
 
+/// Returns the commands that a plant in real time needs if `next` dates its plant time differently.
+std::vector<dispatch::Command> adjust_to_clock(const SchedulingState& state,
+                                               const RestartInfo& next) {
+  const std::optional<RestartInfo>& last = state.restart_info();
+  if (!last || last->clock_factor != next.clock_factor) return {};
+  const WallTime expected = last->wall_at(next.plant_ms);
+  const Duration setback(expected.ns - next.wall.ns);
+  if (std::chrono::abs(setback) <= kMaxClockDrift) return {};
+  std::vector<dispatch::Command> commands = {
+      dispatch::ShiftDueDates{to_plant_ms(setback, next.clock_factor)}};
+  if (setback > kMaxClockSetback) {
+    commands.emplace_back(
+        dispatch::RecordLostPeriod{std::string(catalog::loss::kClock), next.wall.ns, expected.ns});
+  }
+  return commands;
+}
+
+/// Returns the commands that record a data loss, or none if the message "open" reports no loss.
+std::vector<dispatch::Command> report_loss(const SchedulingState& state, FeatureSet features,
+                                           const client::Message& open, bool lacks_logs) {
+  const dispatch::Book& book = state.book().book();
+  const std::int64_t restore_id = open.integer("restore_id");
+  const bool is_restored = restore_id != 0 && restore_id != book.recovery.restore_id;
+  if ((!is_restored && !lacks_logs) || !features.has(feature::kChangeControl)) return {};
+  std::vector<dispatch::Command> commands = {
+      dispatch::NoteDataLoss{restore_id, open.flag("pauses")}};
+  if (!features.has(feature::kLostPeriods)) return commands;
+  const std::int64_t until_ns = open.integer("wall_ns");
+  const std::int64_t from_ns = state.restart_info() ? state.restart_info()->wall_at(book.now_ms).ns
+                                                    : open.integer("first_started_ns");
+  const std::string cause =
+      is_restored ? open.text("restore_cause") : std::string(catalog::loss::kForcedRecovery);
+  commands.emplace_back(dispatch::RecordLostPeriod{cause, std::min(from_ns, until_ns), until_ns});
+  return commands;
+}
+
 }  // namespace
 
 client::Message SchedulingService::make_stamp() const {
@@ -89,8 +131,11 @@ client::Message SchedulingService::make_stamp() const {
 client::Message SchedulingService::make_resume(std::uint32_t level) const {
   client::Message change = make_stamp();
   change.set("command", "open").set("level", level).set("clock_factor", options_.clock_factor);
-  change.set("restore_id", options_.restore_id).set("pauses", options_.pauses_after_restore);
   const std::optional<RestartInfo>& info = state_.restart_info();
+  const bool is_recovered = options_.is_restore_local && state_.position().position > 0;
+  change.set("restore_id", is_recovered ? 0 : options_.restore_id);
+  change.set("pauses", options_.pauses_after_restore).set("restore_cause", options_.restore_cause);
+  change.set("first_started_ns", options_.first_started.ns);
   if (!info) return change;
   const dispatch::PlantTime last_ms = state_.book().book().now_ms;
   const auto outage = info->outage(last_ms, WallTime{change.integer("wall_ns")});
@@ -104,6 +149,41 @@ client::Message SchedulingService::make_resume(std::uint32_t level) const {
   return change;
 }
 
+bool SchedulingService::waits_for_clock(std::uint32_t level) {
+  const std::optional<RestartInfo>& info = state_.restart_info();
+  const WallTime now = options_.member.wall_now();
+  const bool is_checked = info && keeps_dates() && info->clock_factor == options_.clock_factor &&
+                          FeatureSet(level).has(feature::kClockChecks) && !is_clock_confirmed_;
+  const WallTime last = is_checked ? info->wall_at(state_.book().book().now_ms) : now;
+  if (Duration(last.ns - now.ns) <= kMaxClockSetback || COHORT_MUTANT("wrong_clock_accepted")) {
+    if (!clock_wait_.empty()) {
+      member_.post(news::PlantAlarm{"plant.clock-behind", "plant", clock_wait_, 1, false});
+    }
+    clock_wait_.clear();
+    return false;
+  }
+  const bool is_new = clock_wait_.empty();
+  clock_wait_ = fmt::format(
+      "the plant is waiting, because the clock of site {} shows {}, but the last entry is dated "
+      "{}. "
+      "Set the clock, or if it is right, run: cohort plant confirm-clock --reason TEXT",
+      options_.member.site.value, catalog::format_utc_seconds(now),
+      catalog::format_utc_seconds(last));
+  if (is_new) {
+    member_.log(clock_wait_);
+    member_.post(news::PlantAlarm{"plant.clock-behind", "plant", clock_wait_, 1});
+  }
+  return true;
+}
+
+client::Message SchedulingService::confirm_clock(const client::Message& change) {
+  const Result<dispatch::Command> command = command_of(change);
+  const Result<void> valid = command ? check_reason(*command) : std::unexpected(command.error());
+  if (!valid) return operators::refusal(valid.error());
+  is_clock_confirmed_ = true;
+  return accepted({});
+}
+
 void SchedulingService::resume(const client::Message& change) {
   RestartInfo info = stamped_info(state_, change);
   info.key_tag = COHORT_MUTANT("order_keys_reused") ? state_.position().life : key_tag_of(change);
@@ -114,19 +194,19 @@ void SchedulingService::resume(const client::Message& change) {
       std::exchange(state_.log_tail().may_be_incomplete, false) ||
       (state_.restart_info() && info.forced_views > state_.restart_info()->forced_views);
   if (lacks_logs) info.log_alarm_until_ms = alarm_end(info);
-  state_.set_restart_info(info);
-  journal_.append_restart_info();
 
   const dispatch::Book& book = state_.book().book();
   const auto level = static_cast<std::uint32_t>(change.integer("level"));
   std::vector<dispatch::Command> commands;
   if (book.level < level) commands.emplace_back(dispatch::UseLevel{level});
   const FeatureSet features(std::max(book.level, level));
-  const std::int64_t restore_id = change.integer("restore_id");
-  const bool is_restored = restore_id != 0 && restore_id != book.recovery.restore_id;
-  if ((is_restored || lacks_logs) && features.has(feature::kChangeControl)) {
-    commands.emplace_back(dispatch::NoteDataLoss{restore_id, change.flag("pauses")});
+  std::ranges::move(report_loss(state_, features, change, lacks_logs),
+                    std::back_inserter(commands));
+  if (features.has(feature::kClockChecks) && keeps_dates()) {
+    std::ranges::move(adjust_to_clock(state_, info), std::back_inserter(commands));
   }
+  state_.set_restart_info(info);
+  journal_.append_restart_info();
   // Begin recovery before any user command is applied, so that only the lots restored from disk are
   // marked as unverified.
   const std::uint64_t life = state_.position().life;
@@ -142,8 +222,14 @@ void SchedulingService::resume(const client::Message& change) {
 }
 
 client::Message SchedulingService::apply_stamp(const client::Message& stamp) {
-  state_.set_restart_info(stamped_info(state_, stamp));
+  const RestartInfo info = stamped_info(state_, stamp);
+  const std::vector<dispatch::Command> commands = adjust_to_clock(state_, info);
+  state_.set_restart_info(info);
   journal_.append_restart_info();
+  if (state_.book().book().rules().has(feature::kClockChecks) && keeps_dates()) {
+    for (const dispatch::Command& command : commands)
+      execute(command, state_.book().book().now_ms, true);
+  }
   return client::Message().set("ok", true);
 }
 
@@ -168,6 +254,11 @@ std::vector<news::PlantAlarm> SchedulingService::restart_alarms() const {
   if (state_.book().book().recovery.is_paused) {
     alarms.push_back({"plant.paused", "plant", dispatch::kPausedText, 1});
   }
+  for (const catalog::LostPeriod& period : state_.book().book().recovery.lost_periods) {
+    if (!period.is_open()) continue;
+    alarms.push_back(
+        {fmt::format("plant.lost-period-{}", period.number), "plant", period.describe(), 1});
+  }
   return alarms;
 }
 
@@ -175,7 +266,7 @@ task::Task<void> SchedulingService::maintain_restart_info() {
   client::Process& process = member_.process();
   std::vector<news::PlantAlarm> posted;
   while (!process.closed()) {
-    co_await process.scheduler().sleep_for(kStampInterval);
+    co_await process.scheduler().sleep_for(state_.poll_interval(kStampInterval));
     if (!state_.is_open() || !member_.oldest()) continue;
     std::vector<news::PlantAlarm> active = restart_alarms();
     for (const news::PlantAlarm& alarm : active) {

@@ -74,6 +74,13 @@ void clamp_entry_time(const SchedulingState& state, dispatch::Command& command) 
   if (auto* const track_out = std::get_if<dispatch::TrackOut>(&command)) clamp(track_out->at_ms);
 }
 
+/// Returns the name of a command, which the operators service may have sealed. Checks no seal.
+std::string name_of_command(const client::Message& message) {
+  if (!message.has("seal")) return message.text("command");
+  const Result<client::Message> body = client::Message::decode(message.bytes("body"));
+  return body ? body->message("change").text("command") : std::string();
+}
+
 /// Returns who gave a command. In a plant with users, the gate admits only the commands in which
 /// the operators service has set these fields.
 Author author_of(const dispatch::Book& book, const client::Message& change) {
@@ -234,6 +241,10 @@ std::optional<client::Message> SchedulingService::apply_change(const client::Del
   const bool assembly =
       command == "report" || command == "elect" || command == "offer" || command == "open";
   if (assembly && from_member) return apply_assembly(delivery);
+  if (!state_.is_open() && name_of_command(delivery.message) == dispatch::ConfirmClock::kCommand) {
+    return gate_.pass(delivery.message,
+                      [this](const client::Message& change) { return confirm_clock(change); });
+  }
   if (!state_.is_open()) return not_yet();
   if (from_member && command == "stamp") return apply_stamp(delivery.message);
   if (from_member) return apply_member_change(delivery.message);
@@ -340,13 +351,16 @@ client::Message SchedulingService::execute(const dispatch::Command& command,
   publisher_.follow();
   const std::optional<dispatch::Order> before = order_named(state_.book().book(), command);
   const std::size_t route_versions = state_.book().book().earlier_routes.size();
+  const bool is_idle_tick = std::holds_alternative<dispatch::Tick>(command) &&
+                            state_.is_real_time() &&
+                            state_.book().next_tick().value_or(at_ms + 1) > at_ms;
   const dispatch::Applied applied = state_.apply(command, at_ms, author);
   if (state_.book().book().earlier_routes.size() != route_versions ||
       std::holds_alternative<dispatch::EditRoute>(command)) {
     model_reply_.reset();
   }
   archive_.enqueue(state_.take_archived());
-  journal_.append(command, at_ms, author);
+  journal_.append(command, at_ms, author, is_idle_tick);
   past_cuts_.update(state_.book().book());
   row_log_.record(cursor_of(state_), applied.changed);
   publisher_.publish(news_of(state_.book().book(), command, before ? &*before : nullptr, applied),
@@ -459,6 +473,9 @@ State SchedulingService::describe_state() const {
   State answer;
   answer.open = state_.is_open();
   if (!answer.open) answer.starting = not_yet().text("error");
+  answer.waits_for_clock = !answer.open && !clock_wait_.empty();
+  answer.is_paused = state_.book().book().recovery.is_paused;
+  answer.lost_periods = state_.book().book().recovery.lost_periods;
   answer.life = state_.position().life;
   answer.position = state_.position().position;
   answer.clock_factor = state_.clock().factor();

@@ -52,14 +52,21 @@ class SchedulingService {
     std::map<std::string, std::uint8_t> load_ports = {};
     /// Of the past, what the book keeps and how long the archives keep the rest.
     dispatch::ArchiveRules archive = {dispatch::limits::kLotsOverKept, dispatch::limits::kStepsKept,
-                                      10 * dispatch::limits::kYear};
+                                      dispatch::kKeptForEver};
     std::function<void(const Error&)> on_failure;  ///< the disk failed: stop the process
     /// Minimum number of open jobs for batching commands, log records and postings.
     std::size_t min_busy_jobs = SchedulingState::kMinBusyJobs;
     /// True if model changes need two-person approval, so that no file is applied at startup.
     bool needs_approval = false;
+    /// True if a changed plant file is never applied at startup: the key fab.require_apply.
+    bool requires_apply = false;
     /// Identifies the last restore of this site's data. Zero if it was never restored.
     std::int64_t restore_id = 0;
+    std::string restore_cause = std::string(catalog::loss::kRestore);  ///< One of catalog::loss.
+    /// True if the restore counts only if no other site has the plant's data.
+    bool is_restore_local = false;
+    WallTime first_started =
+        {};  ///< Start of the lost period if all data is lost; zero if unknown.
     bool pauses_after_restore = false;  ///< The plant-file key fab.pause_after_restore.
     bool has_release3_file = false;     ///< See dispatch::Book::has_release3_file.
   };
@@ -115,7 +122,9 @@ class SchedulingService {
   /// Tells people of a changed plant file that is not taken; empty: the plant has taken one.
   void note_file(std::string refusal);
   /// Returns true if this member raises the alarm for its plant file.
-  bool reports_plant_file() const { return member_.oldest() || options_.needs_approval; }
+  bool reports_plant_file() const {
+    return member_.oldest() || options_.needs_approval || options_.requires_apply;
+  }
   /// Executes the model change that the oldest member has sent, and has it audited.
   client::Message apply_plant_file(const dispatch::Command& command, dispatch::PlantTime at_ms);
   /// Sends a record to the operators service, and retries until it is stored.
@@ -127,6 +136,12 @@ class SchedulingService {
   /// Builds the message "open": a stamp whose plant time includes the outage.
   client::Message make_resume(std::uint32_t level) const;
   void resume(const client::Message& change);
+  /// Returns true if plant time stands for dates, because it also passes while the plant is down.
+  bool keeps_dates() const { return options_.clock_factor == options_.max_outage_factor; }
+  /// Returns true if the plant must not open, because its last entry is far in the future.
+  bool waits_for_clock(std::uint32_t level);
+  /// Handles ConfirmClock while the group is closed.
+  client::Message confirm_clock(const client::Message& change);
   client::Message apply_stamp(const client::Message& stamp);
   bool needs_stamp() const;
   std::vector<news::PlantAlarm> restart_alarms() const;
@@ -160,6 +175,8 @@ class SchedulingService {
   mutable std::optional<ModelReply> model_reply_;  ///< Also reset when a route version is dropped.
   /// True if another starting member has reported a much later time than this host has.
   bool is_clock_behind_ = false;
+  std::string clock_wait_;           ///< Why this member does not open the group; usually empty.
+  bool is_clock_confirmed_ = false;  ///< True once an engineer has ended that wait.
 };
 
 }  // namespace cohort::services::scheduling

@@ -136,6 +136,16 @@ struct Describe {
   Values operator()(const dispatch::ResumePlant&) const {
     return Values().set("paused", book.recovery.is_paused ? "yes" : "no");
   }
+  Values operator()(const dispatch::CloseLostPeriod& command) const {
+    const auto& periods = book.recovery.lost_periods;
+    const auto period = std::ranges::find(periods, command.period, &catalog::LostPeriod::number);
+    if (period == periods.end()) return {};
+    return Values().set(
+        fmt::format("period from {} to {}", catalog::format_utc_seconds(period->from),
+                    catalog::format_utc_seconds(period->until)),
+        period->is_open() ? "open" : "closed");
+  }
+  Values operator()(const dispatch::ConfirmClock&) const { return {}; }
   Values operator()(const dispatch::ChangeModel&) const { return values_of(book.model); }
   Values operator()(const dispatch::SetStation& command) const {
     Values values;

@@ -252,9 +252,11 @@ Message answer_from(const SchedulingState& state, const Message& question,
   if (what == Trace::kQuestion)
     return said(trace_page(book, archive, state.clock(), question_of<Trace>(question)));
   if (what == Report::kQuestion) {
-    return wire::to_message(question_of<Report>(question).totals_only
-                                ? dispatch::totals_of(state.book())
-                                : dispatch::report_of(state.book()));
+    dispatch::PlantReport report = question_of<Report>(question).totals_only
+                                       ? dispatch::totals_of(state.book())
+                                       : dispatch::report_of(state.book());
+    report.lost_periods = catalog::select_periods(book.recovery.lost_periods);
+    return wire::to_message(report);
   }
   if (what == Stations::kQuestion)
     return said(list_stations(state.book(), question_of<Stations>(question)));

@@ -9,16 +9,37 @@ namespace {
 constexpr std::int64_t kNsPerMs = 1'000'000;
 constexpr std::int64_t kMaxUnixMs = std::numeric_limits<std::int64_t>::max() / kNsPerMs;
 
+constexpr std::int64_t kMaxDateErrorMs = 24 * stations::kPlantHour;
+
 WallTime from_unix_ms(std::int64_t ms) {
   return {std::clamp(ms, -kMaxUnixMs, kMaxUnixMs) * kNsPerMs};
 }
 
 }  // namespace
 
-JobMatcher::JobMatcher(const TraceFilter& filter, const stations::PlantClock& clock)
+JobMatcher::JobMatcher(const TraceFilter& filter, const stations::PlantClock& clock,
+                       const std::vector<catalog::LostPeriod>& periods)
     : filter_(filter), clock_(clock), period_{-kMaxUnixMs, kMaxUnixMs} {
   if (filter.from) period_.first_ms = filter.from->ns / kNsPerMs;
   if (filter.to) period_.last_ms = (filter.to->ns / kNsPerMs) - (filter.to->ns % kNsPerMs == 0);
+  for (const catalog::LostPeriod& period : periods) {
+    if (period.cause == catalog::loss::kClock)
+      setbacks_.push_back({period.from.ns / kNsPerMs, period.until.ns / kNsPerMs});
+  }
+}
+
+bool JobMatcher::may_be_misdated(const TimeSpan& utc_times) const {
+  return std::ranges::any_of(setbacks_,
+                             [&](const TimeSpan& each) { return each.overlaps(utc_times); });
+}
+
+TimeSpan JobMatcher::trusted_times(const JobView& job) const {
+  const TimeSpan recorded = job.utc_times();
+  if (!may_be_misdated(recorded)) return recorded;
+  const TimeSpan estimate = estimate_utc(job.plant_times);
+  const bool is_wrong = std::abs(estimate.first_ms - recorded.first_ms) > kMaxDateErrorMs ||
+                        std::abs(estimate.last_ms - recorded.last_ms) > kMaxDateErrorMs;
+  return is_wrong ? estimate : recorded;
 }
 
 std::int64_t JobMatcher::estimate_utc_ms(stations::PlantTime at_ms) const {
@@ -50,7 +71,7 @@ bool JobMatcher::matches(const JobView& job) {
     if (job.lacks_details()) note_undetailed(job.plant_times);
     return false;
   }
-  if (const TimeSpan utc = job.utc_times(); !utc.empty()) return utc.overlaps(period_);
+  if (const TimeSpan utc = trusted_times(job); !utc.empty()) return utc.overlaps(period_);
   const TimeSpan times = estimate_utc(job.plant_times);
   if (!times.overlaps(period_)) return false;
   estimated_.extend(times);
@@ -64,7 +85,8 @@ bool JobMatcher::may_match(const JobSummary& summary) {
   };
   if (!allows(Key::kStation, filter_.station)) return false;
   if (allows(Key::kMaterial, filter_.material) && allows(Key::kRecipe, filter_.recipe) &&
-      (summary.dated.overlaps(period_) || estimate_utc(summary.undated).overlaps(period_))) {
+      (summary.dated.overlaps(period_) || may_be_misdated(summary.dated) ||
+       estimate_utc(summary.undated).overlaps(period_))) {
     return true;
   }
   note_undetailed(summary.undetailed);
@@ -72,7 +94,7 @@ bool JobMatcher::may_match(const JobSummary& summary) {
 }
 
 WallTime JobMatcher::start_of(const JobView& job) const {
-  const TimeSpan utc = job.utc_times();
+  const TimeSpan utc = trusted_times(job);
   return from_unix_ms(utc.empty() ? estimate_utc_ms(job.plant_times.first_ms) : utc.first_ms);
 }
 

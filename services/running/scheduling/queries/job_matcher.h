@@ -3,7 +3,9 @@
 #pragma once
 
 #include <cstdint>
+#include <vector>
 
+#include "services/catalog/lost_period.h"
 #include "services/clients/scheduling/trace/api.h"
 #include "services/running/scheduling/storage/job_summary.h"
 #include "stations/model/plant_clock.h"
@@ -12,8 +14,10 @@ namespace cohort::services::scheduling {
 
 class JobMatcher {
  public:
-  /// Requires: `filter` outlives the matcher. `clock` dates the records that have no UTC times.
-  JobMatcher(const TraceFilter& filter, const stations::PlantClock& clock);
+  /// Requires: `filter` outlives the matcher. `clock` dates the records that have no UTC times,
+  /// and those that a wrong host clock has dated in one of `periods`.
+  JobMatcher(const TraceFilter& filter, const stations::PlantClock& clock,
+             const std::vector<catalog::LostPeriod>& periods);
 
   bool matches(const JobView& job);
   /// Returns false only if none of the summarized jobs matches.
@@ -29,11 +33,15 @@ class JobMatcher {
  private:
   std::int64_t estimate_utc_ms(stations::PlantTime at_ms) const;
   TimeSpan estimate_utc(const TimeSpan& plant_times) const;
+  bool may_be_misdated(const TimeSpan& utc_times) const;
+  /// Returns the job's recorded times unless they are wrong. Empty if it has none.
+  TimeSpan trusted_times(const JobView& job) const;
   void note_undetailed(const TimeSpan& plant_times);
 
   const TraceFilter& filter_;
   stations::PlantClock clock_;
   TimeSpan period_;
+  std::vector<TimeSpan> setbacks_;  ///< The dates that the host clock has shown twice.
   TimeSpan unchecked_;  ///< UTC times of the jobs that lack the details that the filter needs.
   TimeSpan estimated_;  ///< Estimated UTC times of the matching jobs that have no recorded ones.
 };

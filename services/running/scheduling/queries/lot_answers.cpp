@@ -275,6 +275,13 @@ Result<LotDetail> show_lot(const LotSources& sources, const std::string& name,
   answer.next_step = describe_next_step(state.book().book(), lot);
   answer.messages_station = find_messages_station(state.book().book(), lot);
   answer.queue = describe_queue_status(state.book(), lot);
+  std::optional<WallTime> closed;
+  if (dispatch::is_over(lot.state) && state.restart_info()) {
+    // A lost period begins with the last entry that was kept, which may have closed this lot.
+    closed = state.restart_info()->wall_at(lot.finished_ms - 1);
+  }
+  answer.lost_periods =
+      catalog::select_periods(state.book().book().recovery.lost_periods, {}, closed);
   answer.port = dispatch::confirmed_port(state.book().book(), lot);
   for (const dispatch::Hold& hold : lot.holds) {
     const auto [kind, station] = dispatch::hold_cause(hold);

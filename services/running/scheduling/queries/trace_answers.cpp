@@ -347,6 +347,14 @@ void warn_about_unknown_names(const dispatch::Book& book, const TraceFilter& fil
                     fmt::format("{}; check the spelling", fmt::join(problems, "; "))});
 }
 
+void warn_about_lost_periods(const dispatch::Book& book, const TraceFilter& filter, Trace& page) {
+  std::vector<std::string> texts;
+  for (const catalog::LostPeriod& period : book.recovery.lost_periods) {
+    if (period.affects(filter.from, filter.to)) texts.push_back(period.describe());
+  }
+  if (!texts.empty()) page.add_warning({"lost-period", fmt::format("{}", fmt::join(texts, "; "))});
+}
+
 void warn_about_archive(const dispatch::Book& book, const LotArchive* archive,
                         const JobMatcher& matcher, Trace& page) {
   const dispatch::ArchiveState& state = book.archive;
@@ -354,9 +362,11 @@ void warn_about_archive(const dispatch::Book& book, const LotArchive* archive,
   if (archive == nullptr) return page.add_warning(incomplete_archive_warning());
   const bool lacks_lots =
       std::cmp_less(archive->count({}), state.past.finished + state.past.cancelled);
-  const bool is_purged = lacks_lots && state.purged_ms <= book.now_ms - state.rules.kept_ms;
+  // Lots may have been purged under an earlier, shorter retention time.
+  const bool is_purged =
+      lacks_lots && (state.purged_ms <= book.now_ms - state.rules.kept_ms || archive->has_purged());
   if (is_purged) matcher.add_purge_warning(page, state.purged_ms);
-  if (archive->has_gap() || archive->position().number < state.entries ||
+  if (archive->has_gap() || archive->damage() || archive->position().number < state.entries ||
       (lacks_lots && !is_purged)) {
     page.add_warning(incomplete_archive_warning());
   }
@@ -374,9 +384,10 @@ Result<Trace> trace_page(const dispatch::Book& book, const LotArchive* archive,
       question.cursor.empty() ? TraceCursor{1, book.now_ms} : parse_trace_cursor(question.cursor);
   if (!cursor) return std::unexpected(cursor.error());
   Trace page;
-  JobMatcher matcher(question.filter, clock);
+  JobMatcher matcher(question.filter, clock, book.recovery.lost_periods);
   if (question.cursor.empty()) warn_about_unknown_names(book, question.filter, page);
   warn_about_archive(book, archive, matcher, page);
+  warn_about_lost_periods(book, question.filter, page);
 
   PageTracer tracer(book, archive, matcher, page);
   const std::uint64_t newest = book.counters.lots_released;

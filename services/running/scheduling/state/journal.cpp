@@ -21,6 +21,8 @@ constexpr std::size_t kCheckpointRatio = 8;
 constexpr std::size_t kCheckpointAllowanceBytes = std::size_t{256} * 1024;
 /// Minimum time between the batches of a busy plant, so that jobs share disk syncs.
 constexpr Duration kCommitInterval = millis(15);
+/// Maximum number of idle ticks that wait to be written. An idle plant has one tick per second.
+constexpr std::size_t kMaxLazyRecords = 300;
 
 }  // namespace
 
@@ -100,13 +102,15 @@ void Journal::checkpoint_legacy() {
 }
 
 void Journal::append(const dispatch::Command& command, dispatch::PlantTime at_ms,
-                     const Author& author) {
+                     const Author& author, bool is_idle_tick) {
   if (state_.log_tail().is_active || state_.book().book().rules().has(feature::kGroupLog)) {
     // These are sent again after a restart, and any job that they create waits for durable().
     const bool is_repeatable = std::holds_alternative<dispatch::Tick>(command) ||
                                std::holds_alternative<dispatch::OrderStarted>(command);
-    append_record(encode_command_record(state_, command, at_ms, author),
-                  !is_repeatable || !state_.is_busy());
+    const Urgency urgency = is_idle_tick                        ? Urgency::kLazy
+                            : is_repeatable && state_.is_busy() ? Urgency::kSoon
+                                                                : Urgency::kAtOnce;
+    append_record(encode_command_record(state_, command, at_ms, author), urgency);
   } else {
     legacy_.append(state_, command, at_ms);
   }
@@ -116,11 +120,12 @@ void Journal::append_restart_info() {
   append_record(encode_restart_record(state_));
 }
 
-void Journal::append_record(Bytes record, bool is_urgent) {
+void Journal::append_record(Bytes record, Urgency urgency) {
+  lazy_records_ = urgency == Urgency::kLazy ? lazy_records_ + 1 : 0;
   logged_bytes_ += record.size();
   state_.log_tail().is_active = true;
   state_.log_tail().pending.push_back(std::move(record));
-  if ((is_urgent && is_oldest()) || !checkpoint_length_) request_flush();
+  if ((urgency == Urgency::kAtOnce && is_oldest()) || !checkpoint_length_) request_flush();
 }
 
 std::uint64_t Journal::request_flush() {
@@ -205,13 +210,15 @@ task::Task<void> Journal::write_checkpoints() {
       if (written) logged_bytes_ -= bytes;
       if (!written) options_.log("cannot write a checkpoint: " + written.error().text);
     }
-    if (is_oldest() && !state_.log_tail().pending.empty()) request_flush();
+    const std::size_t pending = state_.log_tail().pending.size();
+    if (is_oldest() && pending > std::min(lazy_records_, kMaxLazyRecords)) request_flush();
     if (checkpoint_length_ && !legacy_.is_empty()) {
       request_flush();
       // A durable batch proves that every later restart finds the group log.
       if (durable_length_ > 0 && options_.sync_archive()) legacy_.clear();
     }
-    co_await process_.scheduler().sleep_for(kCheckpointPollInterval);
+    co_await process_.scheduler().sleep_for(
+        state_.is_busy() ? kCheckpointPollInterval : state_.poll_interval(kCheckpointPollInterval));
   }
 }
 

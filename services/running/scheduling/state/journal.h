@@ -52,9 +52,10 @@ class Journal {
 
   /// Stores a state that came from another member, if the legacy journal is still in use.
   void checkpoint_legacy();
-  /// Logs the command that has just been applied.
+  /// Logs the command that has just been applied. A tick at which no timer was due is written with
+  /// the next other record, or within a few minutes.
   void append(const dispatch::Command& command, dispatch::PlantTime at_ms,
-              const Author& author = {});
+              const Author& author = {}, bool is_idle_tick = false);
   /// Logs the restart information that has just been set.
   void append_restart_info();
   /// Returns true if the disks are too far behind to accept commands. Equal at all members.
@@ -78,7 +79,8 @@ class Journal {
   tools::LoggedGroup::Options group_options();
   void on_restart_step(const tools::RestartStep& step);
   client::Message on_batch(const client::Delivery& batch);
-  void append_record(Bytes record, bool is_urgent = true);
+  enum class Urgency : std::uint8_t { kAtOnce, kSoon, kLazy };
+  void append_record(Bytes record, Urgency urgency = Urgency::kAtOnce);
   std::uint64_t request_flush();
   bool is_oldest() const;
   bool is_checkpoint_due() const;
@@ -97,6 +99,7 @@ class Journal {
   // Lengths of the log, in records.
   std::uint64_t requested_length_ = 0;
   std::uint64_t durable_length_ = 0;
+  std::size_t lazy_records_ = 0;                    ///< Number of idle ticks at the end of the log.
   std::optional<std::uint64_t> checkpoint_length_;  ///< no value until this member logs
   std::size_t state_bytes_ = 0;                     ///< size of the state when last encoded
   std::size_t logged_bytes_ = 0;  ///< size of the records since the last checkpoint

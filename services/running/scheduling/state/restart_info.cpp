@@ -17,9 +17,6 @@ constexpr std::size_t kKeyTagLength = 8;
 constexpr std::string_view kKeyTagDigits = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 
 constexpr Duration kOutageTolerance = seconds(2);
-/// Maximum plausible outage duration. A longer duration probably indicates an incorrect clock. It
-/// is not accepted, because plant time cannot be set back once it has advanced.
-constexpr Duration kMaxOutage = std::chrono::days(365);
 constexpr double kMaxWallNs = 9e18;
 
 }  // namespace

@@ -13,6 +13,10 @@
 
 namespace cohort::services::scheduling {
 
+/// Maximum plausible outage duration. A longer duration probably indicates an incorrect clock. It
+/// is not accepted, because plant time cannot be set back once it has advanced.
+inline constexpr Duration kMaxOutage = std::chrono::days(365);
+
 struct RestartInfo {
   /// Prefix of new order keys; see make_key_tag().
   std::uint64_t key_tag = 0;

@@ -84,6 +84,12 @@ class SchedulingState {
   bool is_busy() const {
     return log_tail_.is_active && book_.book().orders.size() >= min_busy_jobs_;
   }
+  bool is_real_time() const { return clock_factor_ == 1; }
+  /// Returns the time between two checks for work that is not urgent. A plant in real time can do
+  /// without `fast_interval`, and then stays quiet while it is idle.
+  Duration poll_interval(Duration fast_interval) const {
+    return open_ && is_real_time() ? seconds(1) : fast_interval;
+  }
   LogPosition position() const { return position_; }
   const stations::PlantClock& clock() const { return clock_; }
   /// Unique in the plant and the same for ever: the key prefix of the life that created the order,

@@ -322,6 +322,16 @@ task::Task<void> ArchiveReplicator::fetch() {
   member_.log("the lot archive has a gap that no member can fill");
   has_gap_ = true;
   report_incident(kGapText);
+  // Without other sites the gap is permanent. The end of the period identifies a repeated report.
+  const dispatch::Book& book = state_.book().book();
+  const std::optional<RestartInfo>& info = state_.restart_info();
+  if (member_.options().sites.size() > 1 || !info || !book.rules().has(feature::kLostPeriods))
+    co_return;
+  const Duration last_closed(info->wall_at(book.archive.past.last_closed_ms).ns);
+  const Duration until = std::chrono::ceil<std::chrono::hours>(last_closed);
+  const dispatch::Command record =
+      dispatch::RecordLostPeriod{std::string(catalog::loss::kArchive), 0, until.count()};
+  static_cast<void>(co_await changes_.update(internal_change(record, book.now_ms)));
 }
 
 /// Replaces the archive with a more complete copy from another member. This is needed if the

@@ -94,6 +94,8 @@ class LotArchive {
     if (all) std::ranges::reverse(*all);
     return all;
   }
+  /// Returns true if the archive has an entry that purged expired lots.
+  virtual bool has_purged() const { return false; }
   /// Returns true if indexing has found that entries were lost.
   virtual bool has_gap() const { return false; }
 };

@@ -1,0 +1,15 @@
+/// The `cohort plant` commands that look after a plant's data and its service.
+#pragma once
+
+#include "services/programs/cli/invocation.h"
+
+namespace cohort::cli {
+
+/// Adds backup, restore, reset, accept-loss, install and lost-periods.
+void add_plant_data_commands(CLI::App& plant, Invocation& invocation);
+
+/// Prints a warning if `folder` is on the same disk as the plant's data.
+void warn_about_shared_disk(const config::PlantFile& plant, const std::filesystem::path& folder,
+                            Printer& printer);
+
+}  // namespace cohort::cli

@@ -1,0 +1,115 @@
+// Faults of the hosts' clocks, and the checks of due dates and lost periods.
+#include "platform/base/feature_table.h"
+#include "services/clients/operators/service_call.h"
+#include "services/clients/scheduling/api.h"
+#include "tests/plant_sim/faults.h"
+
+namespace cohort::plant_sim {
+
+namespace {
+
+constexpr Duration kClockYear = std::chrono::days(365);
+/// The plant notices a step of its clock from this size on.
+constexpr Duration kDateTolerance = seconds(2);
+
+std::map<std::string, WallTime> due_dates(const scheduling::SchedulingState& state) {
+  std::map<std::string, WallTime> dates;
+  for (const auto& [name, lot] : state.book().book().active)
+    dates[name] = state.restart_info()->wall_at(lot.due_ms);
+  return dates;
+}
+
+task::Task<void> send_clock_confirmation(Program* terminal) {
+  client::Message command = scheduling::message_of(dispatch::ConfirmClock{"the clock is right"});
+  static_cast<void>(co_await services::operators::command_service(
+      *terminal->process, scheduling::kGroup, scheduling::kUpdateEntry, std::move(command),
+      services::operators::Person()));
+}
+
+}  // namespace
+
+void Faults::restart_with_clock_error(Duration error) {
+  for (const auto& [site, unused] : context_.world.sites()) {
+    cluster_.power_off(site);
+    later(millis(500), [this, site] { cluster_.power_on(site); });
+  }
+  context_.clock_error = error;
+}
+
+void Faults::end_clock_fault(const std::map<std::string, WallTime>& before) {
+  const auto check = [=, this] {
+    for (const auto& [name, date] : due_dates(cluster_.state())) {
+      const auto known = before.find(name);
+      if (known == before.end()) continue;
+      if (std::chrono::abs(Duration(date.ns - known->second.ns)) > kDateTolerance)
+        context_.fail("dates", "the due date of lot {} has moved with the clock", name);
+    }
+    end_data_fault();
+  };
+  when([this] { return cluster_.is_complete(); }, check);
+}
+
+/// The clocks jump years ahead. They are corrected while the plant runs, or while it is down.
+bool Faults::set_clocks_ahead(Random& random) {
+  if (!cluster_.book().rules().has(feature::kClockChecks)) return false;
+  is_recovering_ = true;
+  const Duration error = random.between(2, 30) * kClockYear;
+  const bool restarts = random.chance(0.5);
+  const Duration length = random.duration_ms(1'000, 6'000);
+  // Commands that are under way may still change due dates.
+  later(seconds(2), [=, this] {
+    const auto before = due_dates(cluster_.state());
+    context_.clock_error = error;
+    judge_.on_clock_jump();
+    later(length, [=, this] {
+      judge_.on_clock_jump();
+      if (restarts) restart_with_clock_error({});
+      context_.clock_error = {};
+      expect_lost_period(services::catalog::loss::kClock, {});
+      end_clock_fault(before);
+      if (!restarts) return;
+      const auto is_confirmed = [this] {
+        for (Program* const terminal : cluster_.find(kTerminal))
+          terminal->scheduler.spawn(send_clock_confirmation(terminal));
+        return cluster_.live_state() != nullptr;
+      };
+      when(is_confirmed, [] {});
+    });
+  });
+  return true;
+}
+
+/// All hosts start with a date long ago, until a time server corrects it.
+bool Faults::boot_with_dead_battery(Random& random) {
+  if (!cluster_.book().rules().has(feature::kClockChecks)) return false;
+  is_recovering_ = true;
+  const Duration error = -random.pick<Duration>({std::chrono::days(2), 27 * kClockYear});
+  const Duration length = random.duration_ms(3'000, 12'000);
+  later(seconds(2), [=, this] {
+    const auto before = due_dates(cluster_.state());
+    restart_with_clock_error(error);
+    later(length, [=, this] {
+      if (cluster_.live_state() != nullptr)
+        context_.fail("dates", "the plant has started before the date of its last entry");
+      context_.clock_error = {};
+      end_clock_fault(before);
+    });
+  });
+  return true;
+}
+
+void Faults::expect_lost_period(std::string_view cause, WallTime since) {
+  const auto check = [=, this, now = context_.wall_now()] {
+    const dispatch::Book& book = cluster_.book();
+    if (!book.rules().has(feature::kLostPeriods) || context_.scenario.has("upgrade")) return;
+    const bool is_recorded = std::ranges::any_of(book.recovery.lost_periods, [&](const auto& each) {
+      const bool spans_loss =
+          each.from.ns <= since.ns + kDateTolerance.count() && each.until >= now;
+      return each.cause == cause && each.is_open() && (since.ns == 0 || spans_loss);
+    });
+    if (!is_recorded) context_.fail("lost-period", "no open period covers the {}", cause);
+  };
+  when([this] { return cluster_.is_complete(); }, check);
+}
+
+}  // namespace cohort::plant_sim
