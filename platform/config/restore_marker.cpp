@@ -33,4 +33,19 @@ Result<void> write_restore_marker(const PlantFile& plant, SiteId site,
       fmt::format("{} {} {}\n", marker.id, static_cast<int>(marker.kind), marker.since.ns));
 }
 
+std::vector<LocalLoss> read_local_losses(const PlantFile& plant, SiteId site) {
+  std::vector<LocalLoss> losses;
+  std::ifstream file(site_directory(plant, site) / "losses");
+  for (LocalLoss loss; file >> loss.cause >> loss.from.ns >> loss.until.ns;) losses.push_back(loss);
+  return losses;
+}
+
+Result<void> note_local_loss(const PlantFile& plant, SiteId site, const LocalLoss& loss) {
+  const std::filesystem::path path = site_directory(plant, site) / "losses";
+  std::ofstream file(path, std::ios::app);
+  if (file << fmt::format("{} {} {}\n", loss.cause, loss.from.ns, loss.until.ns) << std::flush)
+    return {};
+  return make_error(Errc::kIo, fmt::format("cannot write {}", path.string()));
+}
+
 }  // namespace cohort::config

@@ -1,8 +1,10 @@
-/// The file `restored` in a site's folder, which tells the services that the site has lost data
-/// (docs/formats/store.md). Private to Cohort's own programs. All functions block.
+/// The files `restored` and `losses` in a site's folder, which tell scheduling that the site has
+/// lost data (docs/formats/store.md). Private to Cohort's own programs. All functions block.
 #pragma once
 
 #include <cstdint>
+#include <string>
+#include <vector>
 
 #include "platform/base/time.h"
 #include "platform/config/plant_file.h"
@@ -24,5 +26,17 @@ struct RestoreMarker {
 Result<RestoreMarker> read_restore_marker(const PlantFile& plant, SiteId site);
 /// Replaces the marker durably. Errors: kIo.
 Result<void> write_restore_marker(const PlantFile& plant, SiteId site, const RestoreMarker& marker);
+
+/// A loss that a service of a one-site plant has found in its own files.
+struct LocalLoss {
+  std::string cause;  ///< One word.
+  WallTime from;
+  WallTime until;
+};
+
+/// Returns the site's losses, up to the first line that cannot be read.
+std::vector<LocalLoss> read_local_losses(const PlantFile& plant, SiteId site);
+/// Adds a loss to the file. Errors: kIo.
+Result<void> note_local_loss(const PlantFile& plant, SiteId site, const LocalLoss& loss);
 
 }  // namespace cohort::config

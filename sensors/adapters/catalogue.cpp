@@ -86,6 +86,23 @@ Result<void> check_no_volumes(const std::filesystem::path& folder) {
 
 }  // namespace
 
+Result<std::pair<std::int64_t, WallTime>> Catalogue::add_sync_point(WallTime now) {
+  const auto added = database_.run(fmt::format(
+      "CREATE TABLE IF NOT EXISTS sync_point (number INTEGER PRIMARY KEY, at INTEGER NOT NULL);"
+      "INSERT INTO sync_point (at) VALUES ({})",
+      now.ns));
+  const auto number = added ? database_.integer("SELECT max(number) FROM sync_point")
+                            : std::unexpected(added.error());
+  if (!number) return std::unexpected(number.error());
+  const auto previous =
+      database_.integer(fmt::format("SELECT at FROM sync_point WHERE number = {}", *number - 1));
+  if (!previous) return std::unexpected(previous.error());
+  if (auto ok = database_.run(fmt::format("DELETE FROM sync_point WHERE number < {}", *number));
+      !ok)
+    return std::unexpected(ok.error());
+  return std::pair(*number, WallTime{*previous});
+}
+
 Result<Catalogue> Catalogue::open(const std::filesystem::path& folder) {
   const std::filesystem::path path = folder / kCatalogueFile;
   std::error_code error;

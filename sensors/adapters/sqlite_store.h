@@ -28,6 +28,14 @@ enum class RoomDemand : std::uint8_t {
   kWait = 2,          ///< nothing is written, as if the disk was full
 };
 
+/// A point at which a store had everything on disk.
+struct SyncPoint {
+  std::int64_t store = 0;   ///< The store's ID.
+  std::int64_t number = 0;  ///< Counts the store's sync points from 1.
+  WallTime at;
+  WallTime previous_at;  ///< Zero for the first one.
+};
+
 struct SqliteOptions {
   /// Name of the store, such as `sensors.db`. Its files are in store_folder(path). A store of
   /// format 3 at this path is converted.
@@ -46,6 +54,8 @@ struct SqliteOptions {
   std::function<MonotonicTime()> monotonic_now = nullptr;
   /// Interval between the steps of the search for corrupt chunks, and between age checks.
   Duration maintenance_interval = seconds(1);
+  /// Called by the writing thread before it answers digest(); may be empty.
+  std::function<void(const SyncPoint&)> on_sync = nullptr;
 };
 
 /// Returns the folder that holds all files of the store at `path`.

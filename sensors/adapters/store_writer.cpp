@@ -498,8 +498,19 @@ Result<PerClass<HourDigests>> StoreWriter::hours_in(HourPage page) {
   return hours;
 }
 
+Result<void> StoreWriter::sync() {
+  if (!options_.on_sync) return catalogue().sync();
+  const WallTime now{Duration(std::chrono::system_clock::now().time_since_epoch()).count()};
+  const auto store = catalogue().store_id();
+  const auto point = store ? catalogue().add_sync_point(now) : std::unexpected(store.error());
+  if (!point) return std::unexpected(point.error());
+  if (auto ok = catalogue().sync(); !ok) return ok;
+  options_.on_sync({*store, point->first, now, point->second});
+  return {};
+}
+
 Result<StoreDigest> StoreWriter::digest(HourPage page) {
-  if (auto ok = catalogue().sync(); !ok) return std::unexpected(ok.error());
+  if (auto ok = sync(); !ok) return std::unexpected(ok.error());
   if (auto ok = check_suspects(); !ok) return std::unexpected(ok.error());
   const auto hours = hours_in(page);
   if (!hours) return std::unexpected(hours.error());

@@ -86,6 +86,8 @@ class StoreWriter {
   using Step = std::function<Result<void>()>;
 
   StoreWriter(SqliteOptions options, VolumeSet volumes);
+  /// Makes the catalogue durable, and reports the sync point.
+  Result<void> sync();
   Catalogue& catalogue() { return volumes_.catalogue(); }
   Sensor& at(SensorId sensor) { return sensors_.at(index_of(sensor)); }
   Seeds seeds() const;

@@ -21,5 +21,5 @@ cohort_add_library(sensors_service LAYER sensors_app
 cohort_add_executable(cohort-sensors LAYER sensors_app
   SOURCES collector.cpp collector.h sensors_main.cpp
   DEPS base config wire task net client client_adapters tools sensors sensors_intake sensors_config sensors_sqlite sensors_feed modbus_feed
-       sensors_service service_member services_app stations stations_config
+       sensors_service service_member services_app store_sqlite catalog stations stations_config
   EXTERNAL fmt::fmt CLI11::CLI11)

@@ -20,6 +20,8 @@ constexpr Duration kSendAgain = millis(200);
 constexpr std::size_t kMaxLegacySources = 128;
 /// Batch interval with more sources than that. Each batch costs every member a transaction.
 constexpr Duration kLargePlantBatchInterval = millis(250);
+/// The interval in a plant without connected tools or devices.
+constexpr Duration kIdleGather = seconds(1);
 
 client::Destinations to_group(GroupId group) {
   client::Destinations to;
@@ -370,7 +372,10 @@ task::Task<void> SensorService::send() {
     }
     if (outbox_.waiting() < limits::kBatchReadings) {
       const bool is_large = options_.stations.size() > kMaxLegacySources;
-      co_await process_.scheduler().sleep_for(is_large ? kLargePlantBatchInterval : kGather);
+      const bool has_sources = !options_.stations.empty() || !own_.empty() || !outbox_.empty();
+      co_await process_.scheduler().sleep_for(is_large      ? kLargePlantBatchInterval
+                                              : has_sources ? kGather
+                                                            : kIdleGather);
     }
     look_at_store();
     look_at_devices();

@@ -7,8 +7,10 @@
 #include <utility>
 
 #include "platform/client/adapters/service_main.h"
+#include "platform/config/restore_marker.h"
 #include "platform/net/file_limit.h"
 #include "platform/store/space_page.h"
+#include "platform/store/sqlite/commit_mark.h"
 #include "sensors/adapters/sqlite_store.h"
 #include "sensors/api.h"
 #include "sensors/app/collector.h"
@@ -16,6 +18,7 @@
 #include "sensors/config/modbus_file.h"
 #include "sensors/config/store_file.h"
 #include "sensors/config/store_limits.h"
+#include "services/catalog/lost_period.h"
 #include "services/programs/app/member_main.h"
 #include "stations/config/fab_file.h"
 #include "stations/config/profile_file.h"
@@ -81,6 +84,21 @@ sensors::RoomDemand demand_of(store::SpaceReader& space) {
   return waits ? sensors::RoomDemand::kWait : sensors::RoomDemand::kNothing;
 }
 
+/// Compares a sync point with the last one, which is kept outside the store's folder. The only site
+/// of a plant has no other member that would notice a loss.
+Result<void> mark_sync_point(const config::PlantFile& plant, SiteId site,
+                             const sensors::SyncPoint& point) {
+  const std::filesystem::path path = config::site_directory(plant, site) / "sensors.mark";
+  const auto last = store::read_commit_mark(path).value_or(std::nullopt);
+  if (last && (last->history != point.store || last->commits >= point.number)) {
+    const config::LocalLoss loss{std::string(services::catalog::loss::kReadings),
+                                 std::min(point.previous_at, point.at), point.at};
+    if (auto noted = config::note_local_loss(plant, site, loss); !noted) return noted;
+  }
+  const auto file = store::MarkFile::create(path, {point.store, point.number, {}, point.at});
+  return file ? Result<void>() : std::unexpected(file.error());
+}
+
 Result<std::unique_ptr<SqliteStore>> open_store(client::Host& host, Program& program) {
   const auto file = sensors::store_file(host.plant(), host.site().number);
   const auto folder = file.parent_path();
@@ -98,6 +116,13 @@ Result<std::unique_ptr<SqliteStore>> open_store(client::Host& host, Program& pro
   const auto space =
       std::make_shared<store::SpaceReader>(config::space_path(host.plant(), host.site().number));
   options.demand = [space] { return demand_of(*space); };
+  if (host.plant().sites.size() == 1) {
+    options.on_sync = [&program, plant = host.plant(),
+                       site = host.site().number](const sensors::SyncPoint& point) {
+      if (auto marked = mark_sync_point(plant, site, point); !marked)
+        program.log.write(marked.error().text);
+    };
+  }
   program.log.set_blocked_host(&host);
   auto store = SqliteStore::open(options);
   program.log.set_blocked_host(nullptr);

@@ -27,6 +27,11 @@ std::string LostPeriod::describe() const {
   };
   if (cause == loss::kArchive)
     return text("archived lots were lost", "Restore a backup, or keep the travelers");
+  if (!concerns_lots()) {
+    return text(cause == loss::kEvents ? "files of the event record were lost"
+                                       : "files of the sensor history were lost",
+                "Check the disk");
+  }
   if (cause == loss::kMissingFolder)
     return text("the data folder was missing", "Check that its disk is mounted");
   return text(cause == loss::kRestore          ? "older data was restored"
@@ -40,6 +45,12 @@ std::vector<LostPeriod> select_periods(std::vector<LostPeriod> periods,
                                        std::optional<WallTime> last) {
   std::erase_if(periods, [&](const LostPeriod& period) { return !period.affects(first, last); });
   return periods;
+}
+
+std::vector<LostPeriod> select_lot_periods(std::vector<LostPeriod> periods,
+                                           std::optional<WallTime> closed) {
+  std::erase_if(periods, [](const LostPeriod& period) { return !period.concerns_lots(); });
+  return select_periods(std::move(periods), {}, closed);
 }
 
 std::string format_utc_seconds(WallTime time) {

@@ -19,6 +19,8 @@ inline constexpr std::string_view kForcedRecovery = "forced-recovery";
 inline constexpr std::string_view kMissingFolder = "missing-folder";
 inline constexpr std::string_view kArchive = "archive";
 inline constexpr std::string_view kClock = "clock";
+inline constexpr std::string_view kEvents = "events";
+inline constexpr std::string_view kReadings = "readings";
 }  // namespace loss
 
 struct LostPeriod {
@@ -32,6 +34,8 @@ struct LostPeriod {
   bool operator==(const LostPeriod&) const = default;
 
   bool is_open() const { return closed.ns == 0; }
+  /// Returns false if the lots' own histories are whole, so that traces and travelers are too.
+  bool concerns_lots() const { return cause != loss::kEvents && cause != loss::kReadings; }
   /// Returns true if a report on the given time range must warn about this period.
   bool affects(std::optional<WallTime> first = {}, std::optional<WallTime> last = {}) const;
   /// Returns one line that names the period in UTC, its cause and the remedy. Fits an alarm.
@@ -48,6 +52,10 @@ struct LostPeriod {
 std::vector<LostPeriod> select_periods(std::vector<LostPeriod> periods,
                                        std::optional<WallTime> first = {},
                                        std::optional<WallTime> last = {});
+
+/// Returns the periods that affect the history of a lot, which ends at `closed` if that is set.
+std::vector<LostPeriod> select_lot_periods(std::vector<LostPeriod> periods,
+                                           std::optional<WallTime> closed = {});
 
 /// Formats a time as "2027-01-05 13:30:00 UTC", for texts that services write.
 std::string format_utc_seconds(WallTime time);

@@ -39,10 +39,10 @@ class OneMachine(Plant):
         return read(self.path("run.out"))
 
     def boot(self, awaited: str = "is ready") -> bool:
-        """Starts the plant, and returns whether it printed that text instead of exiting."""
+        """Starts the plant, and returns whether it printed that text instead of a failure."""
         Path(self.path("run.out")).unlink(missing_ok=True)
         self.launch("run", [self.cohort, "plant", "run", self.file], **self.variables)
-        until(f"the plant prints '{awaited}'", lambda: awaited in self.output or self.running["run"].poll() is not None)
+        until(f"the plant prints '{awaited}'", lambda: awaited in self.output or "cannot start" in self.output)
         return awaited in self.output
 
     def shut_down(self, number: signal.Signals = signal.SIGTERM) -> None:

@@ -178,7 +178,7 @@ class OneMachineTest(unittest.TestCase):
         self.assertEqual(plant.lot("L1")["due_utc"][:16], due)
         self.assertIn("clock was set back", plant.await_alarm("plant.lost-period-1"))
         plant.must("plant close-period 1 --reason checked")
-        self.assertIn("L2", plant.must("--strict lots trace --station WET-1 --from 1h --to 0s"))
+        self.assertIn("L2", plant.must("--strict lots trace --station WET-1 --from 1h --to now"))
         self.restart()
 
     def test_only_apply_changes_the_model(self) -> None:

@@ -1,7 +1,9 @@
 // cohort-recorder: the recorder's member at one site.
 #include <algorithm>
 
+#include "platform/config/restore_marker.h"
 #include "platform/config/retention_table.h"
+#include "services/catalog/lost_period.h"
 #include "services/programs/app/member_main.h"
 #include "services/programs/app/record_shelf.h"
 #include "services/running/recorder/service.h"
@@ -39,6 +41,13 @@ Member<RecorderService> make(client::Host& host, services::MemberOptions member)
     options.services.push_back(service.name);
   }
   options.retention = retention_of(host.plant());
+  if (host.plant().sites.size() == 1) {
+    options.on_loss = [&host](WallTime from, WallTime until) {
+      const config::LocalLoss loss{std::string(services::catalog::loss::kEvents), from, until};
+      const Result<void> noted = config::note_local_loss(host.plant(), host.site().number, loss);
+      if (!noted) host.log(client::LogLevel::kError, noted.error().text);
+    };
+  }
   options.on_failure = services::app::stop_on_failure(host);
   return {std::make_unique<RecorderService>(host.process(), std::move(options), *shelf), shelf};
 }

@@ -64,6 +64,14 @@ WallTime modification_time(const std::filesystem::path& path) {
   return WallTime{Duration(std::chrono::file_clock::to_sys(modified).time_since_epoch()).count()};
 }
 
+std::vector<services::dispatch::RecordLostPeriod> local_losses(const client::Host& host) {
+  std::vector<services::dispatch::RecordLostPeriod> losses;
+  for (const auto& [cause, from, until] :
+       config::read_local_losses(host.plant(), host.site().number))
+    losses.push_back({cause, from.ns, until.ns});
+  return losses;
+}
+
 void set_restore(const config::RestoreMarker& marker, SchedulingService::Options& options) {
   using Kind = config::RestoreMarker::Kind;
   namespace loss = services::catalog::loss;
@@ -102,6 +110,7 @@ Result<Member<SchedulingService>> make(client::Host& host, services::MemberOptio
   const auto marker = config::read_restore_marker(host.plant(), host.site().number);
   if (!marker) return std::unexpected(marker.error());
   set_restore(*marker, options);
+  if (host.plant().sites.size() == 1) options.local_losses = [&host] { return local_losses(host); };
   options.has_release3_file = file->safety.is_release3_file;
   std::random_device random;
   options.random_seed = std::uniform_int_distribution<std::uint64_t>()(random);

@@ -53,7 +53,10 @@ task::Task<void> ChartMonitor::run() {
   for (std::uint64_t round = 0; !process.closed(); ++round) {
     std::erase_if(waits_, [this](const auto& entry) { return !table_.find(entry.first); });
     if (member_.oldest() && process.serving()) co_await poll_charts(round % kRoundsPerPoll == 0);
-    co_await process.scheduler().sleep_for(kRoundInterval);
+    const bool skips_rounds = table_.charts().empty() && round % kRoundsPerPoll == 0;
+    if (skips_rounds) round += kRoundsPerPoll - 1;
+    co_await process.scheduler().sleep_for(
+        skips_rounds ? kRoundInterval * std::int64_t{kRoundsPerPoll} : kRoundInterval);
   }
 }
 

@@ -81,7 +81,9 @@ task::Task<void> run_heartbeats(std::shared_ptr<SupervisorLink> link) {
   while (link->member != nullptr && link->supervisor.valid() && !process.closed()) {
     send_heartbeat(process, link->supervisor,
                    {link->member->options().unix_pid, link->member->group().valid()});
-    co_await process.scheduler().sleep_for(HangDetector::kInterval);
+    // All members send at the same moment, so that the daemon and the supervisor wake up only once.
+    const Duration elapsed = process.scheduler().now().time_since_epoch() % HangDetector::kInterval;
+    co_await process.scheduler().sleep_for(HangDetector::kInterval - elapsed);
     if (link->member != nullptr && link->supervisor_pid != 0 && link->detector.missed_heartbeat()) {
       co_await check_supervisor(process, link);
     }

@@ -182,9 +182,10 @@ task::Task<void> RecorderService::catch_up() {
   files_.cut_after(base_.last());
   const bool is_new = files_.last() == 0;
   co_await upkeep_.tick();
+  const bool is_alone = options_.member.sites.size() == 1;  // No member can come to help.
   const MonotonicTime begin = process.scheduler().now();
   while (!process.closed() && (files_.last() < base_.last() || files_.digest() != base_.digest())) {
-    const bool is_late = process.scheduler().now() - begin > limits::kFetchPatience;
+    const bool is_late = is_alone || process.scheduler().now() - begin > limits::kFetchPatience;
     const bool has_changed = co_await fetch(is_late);
     keeper_.poll();
     if (has_changed) continue;
@@ -192,6 +193,10 @@ task::Task<void> RecorderService::catch_up() {
     co_await process.scheduler().sleep_for(kFetchPause);
   }
   if (process.closed()) co_return;
+  if (files_.last() < base_.last() && options_.on_loss) {
+    options_.on_loss(files_.chapters().empty() ? WallTime() : files_.chapters().back().name.from,
+                     base_.to_item().at);
+  }
   if (files_.last() < base_.last() || files_.digest() != base_.digest()) {
     files_.begin(base_.to_item());
   }

@@ -27,6 +27,8 @@ class RecorderService {
     std::vector<std::string> services;             ///< of the plant
     std::function<void(const Error&)> on_failure;  ///< the disk failed: stop the process
     RecordRetention retention = {};
+    /// Called if this member lacks entries of this period that no other member has. May be empty.
+    std::function<void(WallTime from, WallTime until)> on_loss = nullptr;
   };
   /// Requires: before process.connect(); process and shelf outlive the service.
   RecorderService(client::Process& process, Options options, Shelf& shelf);

@@ -15,8 +15,7 @@
 namespace cohort::services::remote_execution {
 
 namespace {
-/// How soon an ended program is noticed while a computation runs. Otherwise a request or the search
-/// for orphans notices it.
+/// How soon the end of a computation is noticed. A request for a restart collects at once.
 constexpr Duration kWatchPeriod = millis(50);
 /// The longest delay before a lost network path is reported.
 constexpr Duration kPathPeriod = seconds(2);
@@ -110,9 +109,15 @@ task::Task<void> RemoteExecution::watch_host() {
 }
 
 void RemoteExecution::schedule_backup() {
-  if (!backups_->update(runner_.last_backup(), member_.options().wall_now())) return;
-  const Result<Started> started = start_program(programs_.at(kBackupProgram));
-  if (!started) backups_->on_exit(started.error().text);
+  if (backups_->update(runner_.last_backup(), member_.options().wall_now())) {
+    const Result<Started> started = start_program(programs_.at(kBackupProgram));
+    if (!started) backups_->on_exit(started.error().text);
+  }
+  const std::optional<news::PlantAlarm> alarm = backups_->alarm(member_.options().site);
+  std::optional<news::PlantAlarm> posted = std::exchange(backup_alarm_, alarm);
+  if (alarm == posted) return;
+  if (!alarm) posted->set = false;
+  member_.post(alarm ? *alarm : *posted);
 }
 
 std::string RemoteExecution::describe_failure(const Program& program) {
@@ -131,9 +136,7 @@ std::optional<std::vector<news::Standing>> RemoteExecution::standing() const {
     all.push_back({news::kDisk, std::move(*disk)});
   }
   all.insert(all.end(), certificates_.standing().begin(), certificates_.standing().end());
-  if (const auto alarm = backups_ ? backups_->alarm(member_.options().site) : std::nullopt) {
-    all.push_back({news::PlantAlarm::kSubject, wire::to_message(*alarm)});
-  }
+  if (backup_alarm_) all.push_back({news::PlantAlarm::kSubject, wire::to_message(*backup_alarm_)});
   for (Posting& lost : paths_.standing()) all.push_back({lost.first, std::move(lost.second)});
   return all;
 }
@@ -142,7 +145,6 @@ task::Task<void> RemoteExecution::watch_orphans() {
   client::Process& process = member_.process();
   while (!process.closed()) {
     co_await process.scheduler().sleep_for(kOrphanPeriod);
-    collect();
     for (const std::string& service : order_) {
       Program& program = programs_.at(service);
       if (!program.registered.is_service || program.unix_pid != 0 || program.stopped) continue;

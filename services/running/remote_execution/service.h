@@ -95,6 +95,7 @@ class RemoteExecution {
   PathWatch paths_;
   CertificateWatch certificates_;
   DiskWatch disk_;
+  std::optional<news::PlantAlarm> backup_alarm_;
   std::optional<BackupWatch> backups_;  ///< Unset if the site has no scheduled backups.
   bool has_seen_disk_ = false;
 };

@@ -117,6 +117,8 @@ void print_services(const Context& context, const Message::List& services) {
 task::Task<Exit> show_report(Context context) {
   const auto report = co_await scheduling::ask<scheduling::Report>(context.process());
   if (!report) co_return failed_at(context, scheduling::kGroup, report.error(), false);
+  if (auto allowed = warn_about(context, report->lost_periods); !allowed)
+    co_return failed(context, allowed.error(), false);
   Message::List services = co_await summaries(context);
   Message::List takeovers;
   for (const char* group : kStationServices) {

@@ -5,6 +5,7 @@
 
 #include <cstdio>
 #include <cstdlib>
+#include <set>
 #include <string>
 #include <system_error>
 #include <vector>
@@ -88,10 +89,33 @@ task::Task<void> await_plant_file(Context context, Printer* printer) {
       harmless(context.plant().path.string())));
 }
 
+/// Prints why each of these services has failed to start, unless it is in `reported`.
+task::Task<void> report_failed_services(Context context, Printer* printer,
+                                        std::vector<std::string> names,
+                                        std::set<std::string>* reported) {
+  namespace remote_execution = services::remote_execution;
+  const SiteId site = context.host().site().number;
+  const auto listed = co_await remote_execution::list(context.process(), site);
+  if (!listed) co_return;
+  for (const remote_execution::ProgramRow& row : listed->programs) {
+    if (row.starts < 2 || std::ranges::count(names, row.service) == 0 ||
+        !reported->insert(row.service).second)
+      continue;
+    const auto output = co_await remote_execution::output(context.process(), site, row.service);
+    std::string text = output ? output->output : output.error().text;
+    if (text.ends_with('\n')) text.pop_back();
+    printer->problem(
+        fmt::format("the service {} cannot start: {}\nIf its data is damaged, stop the plant and "
+                    "run: cohort plant restore",
+                    row.service, harmless(text.substr(text.rfind('\n') + 1))));
+  }
+}
+
 task::Task<Exit> await_all_services(Context context, Printer* printer) {
   task::Scheduler& scheduler = context.host().scheduler();
   const MonotonicTime notice_at = scheduler.now() + kSlowStartupNoticeDelay;
   bool has_reported = false;
+  std::set<std::string> failed_services;
   while (!context.host().stopping()) {
     services::scheduling::State scheduling;
     const std::vector<std::string> names = co_await list_starting_services(context, &scheduling);
@@ -103,6 +127,7 @@ task::Task<Exit> await_all_services(Context context, Printer* printer) {
       if (scheduling.is_paused) printer->problem(services::dispatch::kPausedText);
       co_return Exit::kOk;
     }
+    co_await report_failed_services(context, printer, names, &failed_services);
     if (scheduling.waits_for_clock) {
       if (!std::exchange(has_reported, true)) printer->problem(scheduling.starting);
       co_await scheduler.sleep_for(seconds(1));

@@ -118,6 +118,15 @@ void warn_about_webhooks(const services::gateways::Gateways& gateways,
   }
 }
 
+void warn_about_backups(const stations::FabFile& fab, wire::Message::List& warnings) {
+  if (!fab.plant.backup || fab.plant.sites.size() == 1) return;
+  warnings.emplace_back()
+      .set("key", "backup")
+      .set("message",
+           "[backup] has no effect in a plant with several sites; remove it, and schedule "
+           "deploy/hosts backup instead");
+}
+
 std::set<std::filesystem::path> list_gateway_files(const services::gateways::Gateways& gateways) {
   std::set<std::filesystem::path> files;
   if (const auto& mes = gateways.mes) {
@@ -159,6 +168,7 @@ wire::Message::List find_plant_warnings(const stations::FabFile& fab,
   warn_about_profiles(fab, warnings);
   warn_about_serial_links(fab, warnings);
   warn_about_webhooks(gateways, warnings);
+  warn_about_backups(fab, warnings);
   // Report an unusable file as a warning rather than an error, because the file is required only on
   // the hosts that use it.
   const auto warn_on_error = [&warnings](const std::filesystem::path& file, const auto& result) {

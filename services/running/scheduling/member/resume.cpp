@@ -265,6 +265,7 @@ std::vector<news::PlantAlarm> SchedulingService::restart_alarms() const {
 task::Task<void> SchedulingService::maintain_restart_info() {
   client::Process& process = member_.process();
   std::vector<news::PlantAlarm> posted;
+  std::size_t losses_sent = 0;
   while (!process.closed()) {
     co_await process.scheduler().sleep_for(state_.poll_interval(kStampInterval));
     if (!state_.is_open() || !member_.oldest()) continue;
@@ -277,6 +278,13 @@ task::Task<void> SchedulingService::maintain_restart_info() {
       member_.post(cleared);
     }
     posted = std::move(active);
+    if (options_.local_losses && state_.book().book().rules().has(feature::kLostPeriods)) {
+      // The book ignores the losses that it already has.
+      const std::vector<dispatch::RecordLostPeriod> losses = options_.local_losses();
+      for (; losses_sent < losses.size(); ++losses_sent) {
+        co_await notify_members(internal_change(losses[losses_sent], plant_now()));
+      }
+    }
     // If the timestamp update fails, it is retried in the next iteration.
     if (needs_stamp()) static_cast<void>(co_await changes_.update(make_stamp()));
   }

@@ -67,6 +67,8 @@ class SchedulingService {
     bool is_restore_local = false;
     WallTime first_started =
         {};  ///< Start of the lost period if all data is lost; zero if unknown.
+    /// Returns the losses that this site's other services have found. May be empty.
+    std::function<std::vector<dispatch::RecordLostPeriod>()> local_losses = nullptr;
     bool pauses_after_restore = false;  ///< The plant-file key fab.pause_after_restore.
     bool has_release3_file = false;     ///< See dispatch::Book::has_release3_file.
   };

@@ -255,7 +255,7 @@ Message answer_from(const SchedulingState& state, const Message& question,
     dispatch::PlantReport report = question_of<Report>(question).totals_only
                                        ? dispatch::totals_of(state.book())
                                        : dispatch::report_of(state.book());
-    report.lost_periods = catalog::select_periods(book.recovery.lost_periods);
+    report.lost_periods = catalog::select_lot_periods(book.recovery.lost_periods);
     return wire::to_message(report);
   }
   if (what == Stations::kQuestion)

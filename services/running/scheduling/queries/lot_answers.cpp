@@ -281,7 +281,7 @@ Result<LotDetail> show_lot(const LotSources& sources, const std::string& name,
     closed = state.restart_info()->wall_at(lot.finished_ms - 1);
   }
   answer.lost_periods =
-      catalog::select_periods(state.book().book().recovery.lost_periods, {}, closed);
+      catalog::select_lot_periods(state.book().book().recovery.lost_periods, closed);
   answer.port = dispatch::confirmed_port(state.book().book(), lot);
   for (const dispatch::Hold& hold : lot.holds) {
     const auto [kind, station] = dispatch::hold_cause(hold);

@@ -350,7 +350,8 @@ void warn_about_unknown_names(const dispatch::Book& book, const TraceFilter& fil
 void warn_about_lost_periods(const dispatch::Book& book, const TraceFilter& filter, Trace& page) {
   std::vector<std::string> texts;
   for (const catalog::LostPeriod& period : book.recovery.lost_periods) {
-    if (period.affects(filter.from, filter.to)) texts.push_back(period.describe());
+    if (period.concerns_lots() && period.affects(filter.from, filter.to))
+      texts.push_back(period.describe());
   }
   if (!texts.empty()) page.add_warning({"lost-period", fmt::format("{}", fmt::join(texts, "; "))});
 }
