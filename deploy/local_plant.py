@@ -174,6 +174,9 @@ def accept_loss(options: Namespace) -> Table:
 
 
 def install(options: Namespace) -> Table:
+    if options.folder and options.folder.exists() and not options.folder.is_dir():
+        raise UsageError(f"{options.folder} is not a folder; name a folder for the backups")
+    report(f"installing {options.file}" + (f", with backups in {options.folder}" if options.folder else ""))
     checked = subprocess.run([options.cohort, "plant", "check", options.file], stdout=subprocess.DEVNULL, check=False)
     if checked.returncode != 0:
         raise UsageError("nothing was installed")

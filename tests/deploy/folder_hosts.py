@@ -1,6 +1,8 @@
 """Lightweight hosts for testing deploy/hosts. Each is a folder that runs Cohort's real programs; ssh, apt and systemd are stand-ins."""
 import os
+import sqlite3
 import subprocess
+from contextlib import closing
 from pathlib import Path
 
 #: Maps the host's paths into its folder. The login shell prints text before and after every command.
@@ -59,6 +61,12 @@ def write_script(path: Path, text: str) -> None:
     path.parent.mkdir(parents=True, exist_ok=True)
     path.write_text(text)
     path.chmod(0o755)
+
+
+def write_store(site: Path) -> None:
+    """Gives a site the smallest cohortd.db that a backup accepts."""
+    with closing(sqlite3.connect(site / "cohortd.db")) as database:
+        database.executescript("CREATE TABLE IF NOT EXISTS counters (name, value); CREATE TABLE IF NOT EXISTS records AS SELECT 1 AS number")
 
 
 class FolderHosts:

@@ -37,7 +37,7 @@ def try_line_service(first: PlantHost, empty: PlantHost, package: str) -> None:
     for host in (first, empty):
         must(host, "cat >/tmp/cohort.deb && dpkg -i /tmp/cohort.deb", Path(package).read_bytes())
     must(first, "cat >line.toml", EXAMPLE.read_bytes())
-    must(first, "systemd-run --unit trial cohort plant run /root/line.toml")
+    must(first, "systemd-run --unit trial cohort plant run $PWD/line.toml")
     await_success(first, "cohort --config line.toml lots list")
     must(first, "cohort --config line.toml lots start Diode --lot L1 && systemctl stop trial")
 

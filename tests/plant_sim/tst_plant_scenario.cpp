@@ -67,7 +67,7 @@ class PlantScenarioTest : public QObject {
     // The event `release` sends this command if the scenario has `start-options`.
     std::set<std::string> generated = {services::scheduling::kStartCommand};
     for (std::uint64_t seed = 1; seed <= 50; ++seed) {
-      for (const Event& event : generate_scenario(kFirstManualSeed + seed).events)
+      for (const Event& event : generate_scenario(kFirstOneHostSeed + seed).events)
         generated.insert(event.name);
     }
     // The scheduling service's error message for an unknown command lists all valid commands.
@@ -85,7 +85,7 @@ class PlantScenarioTest : public QObject {
   }
 
   void invalidLine_isNamed() {
-    for (const char* line : {"hosts 1", "hosts 3 4", "features lasers", "at -1 hold 0", "at 5 hold",
+    for (const char* line : {"hosts 0", "hosts 3 4", "features lasers", "at -1 hold 0", "at 5 hold",
                              "at 5 dance 0", "seed x", "wait 3"}) {
       const auto parsed = parse_scenario(std::string("seed 1 # first\r\n") + line);
       QVERIFY2(!parsed && parsed.error().text.starts_with("line 2: expected "), line);

@@ -56,7 +56,9 @@ ARGUMENT_CASES = {
     "cohort plant check FILE": [Case("cohort plant check {path}"), Case("cohort plant check --simulation {path}")],
     "cohort plant run FILE": [Case("cohort plant run {path}")],
     "cohort plant install FILE": [Case("cohort plant install {path}")],
-    "cohort plant install --backup-to": [],  # Needs root and the package; see tests/deploy.
+    # The plant has three sites, so nothing can be installed on this machine. tests/deploy/run installs a plant.
+    "cohort plant install --backup-to": [Case("cohort plant install {tests}/../deploy/config/minifab.toml --backup-to {path}",
+                                              NOT_A_FOLDER | dict.fromkeys(("folder", "missing"), "installing"))],
     "cohort plant backup FOLDER": [Case("cohort --config {plant} plant backup {path}", OUTPUT_FOLDER, 1)],
     "cohort plant restore FOLDER": [Case("cohort --config {plant} plant restore {path}", dict.fromkeys(INPUT, "no backup"), 1)],
     "cohort tool learn --messages": [Case("cohort tool learn --port {tool_port} --messages {path}",

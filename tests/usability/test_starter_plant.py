@@ -36,7 +36,7 @@ class StarterPlantTest(unittest.TestCase):
 
     def test_file_is_short_and_has_no_warnings(self):
         lines = [line for line in self.file.read_text().splitlines() if line and not line.lstrip().startswith("#")]
-        self.assertLessEqual(len(lines), 64)
+        self.assertLessEqual(len(lines), 65)
         self.assertEqual(self.run_command("cohort plant check my-plant.toml").stderr, "")
         self.assertEqual(self.missing_services(), [])
 

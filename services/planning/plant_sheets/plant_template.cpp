@@ -35,7 +35,7 @@ data_directory = "{0}-data"  # relative to this file
 # A plant on one machine backs itself up while it runs in real time: docs/guide/one-machine.md.
 [backup]
 directory = "{0}-backups"  # choose a folder on another disk
-interval_hours = 24
+# interval_hours = 24
 
 # One site per host. A plant needs three sites to survive the loss of a host.
 [[sites]]

@@ -55,8 +55,8 @@ task::Task<void> ChartMonitor::run() {
     if (member_.oldest() && process.serving()) co_await poll_charts(round % kRoundsPerPoll == 0);
     const bool skips_rounds = table_.charts().empty() && round % kRoundsPerPoll == 0;
     if (skips_rounds) round += kRoundsPerPoll - 1;
-    co_await process.scheduler().sleep_for(
-        skips_rounds ? kRoundInterval * std::int64_t{kRoundsPerPoll} : kRoundInterval);
+    const std::int64_t rounds = skips_rounds ? kRoundsPerPoll : 1;
+    co_await process.scheduler().sleep_for(kRoundInterval * rounds);
   }
 }
 

@@ -40,6 +40,8 @@ const std::map<std::string, Omission> kOmissions = {
     {"scheduling change-plant", {true, true, kFileTransfer}},
     {"scheduling import", {true, true, kFileTransfer}},
     {"scheduling resume-plant", {false, true, kAdministration}},
+    {"scheduling close-period", {false, true, kAdministration}},
+    {"scheduling confirm-clock", {true, true, kAdministration}},
     {"scheduling approve-recipe", {true, true, kFileTransfer}},
     {"processing download-recipe", {true, true, kFileTransfer}},
     {"processing send-message", {true, true, "a diagnostic for engineers, in raw SML"}},

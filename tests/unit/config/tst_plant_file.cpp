@@ -63,7 +63,8 @@ QString fault_of(const std::string& text) {
 
 void add_retention_faults() {
   row("unknown table", kGood + "[extra]\n",
-      "/p/plant.toml:27: key 'extra': is unknown; allowed: fab, gateways, modbus, people, plant, "
+      "/p/plant.toml:27: key 'extra': is unknown; allowed: backup, fab, gateways, modbus, people, "
+      "plant, "
       "programs, retention, services, sites, stations");
   row("minimum above maximum", kGood + "[retention.record]\nmin_days = 9\nmax_days = 8\n",
       "/p/plant.toml:28: key 'retention.record.min_days': is 9, which exceeds max_days");

@@ -2,7 +2,6 @@
 // every member across restarts. Method: apply the same random commands with and without an archive,
 // and compare every query about every lot.
 #include <QtTest>
-#include <random>
 
 #include "services/plant_book/types/limits.h"
 #include "services/running/scheduling/adapters/lot_archive_file.h"
@@ -267,11 +266,11 @@ class TstLotArchive : public QObject {
     QFile original(path);
     QVERIFY(original.open(QIODevice::ReadOnly));
     const QByteArray bytes = original.readAll();
-    std::mt19937 random(1);
+    Rng random(1);
     for (int flips = 0; flips < 100;) {
       QByteArray changed = bytes;
       char& byte =
-          changed[static_cast<qsizetype>(random() % static_cast<std::size_t>(bytes.size()))];
+          changed[static_cast<qsizetype>(random.below(static_cast<std::size_t>(bytes.size())))];
       if (byte == 0) continue;
       byte = static_cast<char>(byte ^ (1 << (flips++ % 8)));
       QFile copy(new_file());

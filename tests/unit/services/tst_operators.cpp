@@ -121,6 +121,8 @@ const std::map<std::string, std::string> kMatrix = {
     {"scheduling skip-step", "--e-a"},
     {"scheduling waive-check", "--e-a"},
     {"scheduling resume-plant", "--e-a"},
+    {"scheduling close-period", "--e-a"},
+    {"scheduling confirm-clock", "--e-a"},
     {"scheduling dedicate", "--e-a"},
     {"scheduling qualify", "--e-a"},
     {"scheduling complete-pm", "--ema"},

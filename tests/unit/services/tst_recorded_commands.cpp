@@ -406,6 +406,9 @@ void add_manual_jobs(std::vector<Row>& rows) {
   add(UndoTrackOut{"A1", 1, "too early"}, {"step: 2 -> 1", "state: waiting -> held"});
   book.apply(NoteDataLoss{1, true}, 0);
   add(ResumePlant{"", "model checked"}, {"paused: yes -> no"});
+  book.apply(RecordLostPeriod{"restore", kNow, kNow + 60'000'000'000}, 0);
+  add(CloseLostPeriod{1, "travelers entered"},
+      {"period from 2026-09-21 14:13:20 UTC to 2026-09-21 14:14:20 UTC: open -> closed"});
 }
 
 void add_sensors(std::vector<Row>& rows) {
@@ -553,8 +556,9 @@ class TstRecordedCommands : public QObject {
   void everyCommand_isInTheTable() {
     for (const services::catalog::Command& known : services::catalog::all_commands()) {
       if (has_a_test_of_its_own(known.service)) continue;
-      if (known.message == services::scheduling::kRecordRequestCommand)
-        continue;  // Changes no value.
+      if (known.message == services::scheduling::kRecordRequestCommand ||
+          known.message == ConfirmClock::kCommand)
+        continue;  // These change no value.
       const bool found = std::ranges::any_of(rows_, [&](const Row& row) {
         return row.service == known.service &&
                operators::command_of(row.service, row.change) == known.message;

@@ -396,7 +396,11 @@ class TstTrace : public QObject {
     RecallPlant plant;
     plant.ship(6);
     plant.index_all();
-    plant.now += 2 * services::dispatch::limits::kYear;
+    // A single jump of the clock would purge nothing.
+    while (plant.now < 2 * services::dispatch::limits::kYear) {
+      plant.now += 72 * stations::kPlantHour;
+      plant.apply(UseLevel{kNewestLevel});
+    }
     const WallTime later = utc_of(plant.now);
     plant.ship(6);
     for (int pass = 0; pass < 2; ++pass, plant.index_all()) {

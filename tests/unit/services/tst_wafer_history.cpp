@@ -354,7 +354,8 @@ class TstWaferHistory : public QObject {
                              {std::string(60, 'q'), "nm", 1.0, 2.0, {{{1, 1, 1}, {{1, 1.5}}}}});
     dispatch::ArchivedSteps earlier{plant.lot().serial, {}};
     for (record.order = 1; record.order <= 2'000; ++record.order) earlier.steps.push_back(record);
-    QVERIFY(plant.archive->add({{1, 1, dispatch::encode_content(earlier)}}));
+    const Bytes content = dispatch::encode_content(earlier);
+    QVERIFY(plant.archive->add({{1, dispatch::next_digest(0, content), content}}));
     const scheduling::LotDetail lot = plant.show("L").value();
     QVERIFY(wire::to_message(lot).encoded_size() < limits::kPayloadBytes);
     QCOMPARE(lot.history.size(), 2'000U);
