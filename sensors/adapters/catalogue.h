@@ -111,9 +111,9 @@ class Catalogue {
   }
   /// Runs `steps` on a snapshot, whatever is written meanwhile.
   Result<void> snapshot(const std::function<Result<void>()>& steps) const;
-  /// Makes all committed changes survive a power failure.
   /// Counts a sync point, and returns its number and the previous one's time.
   Result<std::pair<std::int64_t, WallTime>> add_sync_point(WallTime now);
+  /// Makes all committed changes survive a power failure.
   Result<void> sync() const { return sync_log(database_); }
 
   /// Returns a random positive number that identifies this store.

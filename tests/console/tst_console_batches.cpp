@@ -284,6 +284,8 @@ class TstConsoleBatches : public QObject {
         entries({"A-1.01", "B.01"}).mid(1),
         QStringList({"Comment: after", "S2 cd on TRK1", "Comment: before", "S1 etch on ETC2"}));
     QCOMPARE(entries({"B.01"}), QStringList("S1 etch on ETC1"));
+    details.lost_periods = {{.number = 1, .cause = "restore"}};
+    QVERIFY(entries({"B.01"}).first().contains("may be missing"));
   }
 
   void notes_ofMergedWafers_areListedOnce_beforeTheLotsOwn() {

@@ -188,6 +188,20 @@ class TstConsoleHistory : public QObject {
     QVERIFY2(note.contains(QStringLiteral("apostrophe to 30 cells")), qPrintable(note));
   }
 
+  void export_namesAnOpenLostPeriod() {
+    AlarmTable table;
+    table.known = true;
+    PlantAlarm& alarm = table.alarms.emplace_back();
+    alarm.name = QStringLiteral("plant.lost-period-1");
+    alarm.text = QStringLiteral("entries from Monday to Tuesday may be missing");
+    HistoryBench bench(plantWithReadings(30) << heardAt(3'000, table));
+    const QTemporaryDir folder;
+    bench.page->exportTo(folder.filePath(QStringLiteral("all.csv")), false);
+    QTRY_VERIFY(bench.page->findChild<QMessageBox*>() != nullptr);
+    const QString text = bench.page->findChild<QMessageBox*>()->text();
+    QVERIFY2(text.contains(alarm.text), qPrintable(text));
+  }
+
   void overlayExport_containsBothRuns() {
     HistoryBench bench;
     const QTemporaryDir folder;

@@ -58,6 +58,8 @@ void addStepEntries(const PlantState& state, const Lot& lot, const LotDetails& d
 /// Lists what the table omits.
 QList<TableRow> omissionRows(const LotDetails& details) {
   QStringList texts;
+  for (const services::catalog::LostPeriod& period : details.lost_periods)
+    texts += tr("Incomplete: %1").arg(toQString(period.describe()));
   if (details.omitted_notes > 0) {
     texts += tr("Older notes: %1; see cohort lots show").arg(details.omitted_notes);
   }

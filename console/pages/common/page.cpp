@@ -306,11 +306,23 @@ QString guardedCellsText(qint64 count) {
 }
 
 void showWritten(QWidget* window, const QString& title, const QString& path, const QString& fault,
-                 qint64 guardedCells) {
-  const bool written = fault.isEmpty();
-  showMessage(window, title,
-              written ? tr("Saved to %1").arg(path) : tr("Cannot write %1: %2").arg(path, fault),
-              written && guardedCells > 0 ? guardedCellsText(guardedCells) : QString(), !written);
+                 qint64 guardedCells, const QStringList& caveats) {
+  if (!fault.isEmpty())
+    return showMessage(window, title, tr("Cannot write %1: %2").arg(path, fault), {}, true);
+  const QString text = caveats.isEmpty() ? tr("Saved to %1").arg(path)
+                                         : tr("Saved to %1. The file may be incomplete:\n%2")
+                                               .arg(path, caveats.join(QLatin1Char('\n')));
+  showMessage(window, title, text, guardedCells > 0 ? guardedCellsText(guardedCells) : QString(),
+              false);
+}
+
+QStringList Page::openLostPeriods() const {
+  QStringList texts;
+  for (const PlantAlarm& alarm : state().alarms.alarms) {
+    if (alarm.clearedMs == 0 && alarm.name.startsWith(QStringLiteral("plant.lost-period-")))
+      texts += alarm.text;
+  }
+  return texts;
 }
 
 QList<DataTable*> Page::tables() const {

@@ -86,6 +86,8 @@ class Page : public QWidget {
   void showDetail();
   /// The next pane in turn gets the focus.
   void focusNextPane();
+  /// Returns the texts of the alarms that name the plant's open lost periods.
+  QStringList openLostPeriods() const;
 
  signals:
   void commandWanted(const CommandDraft& draft);
@@ -156,8 +158,9 @@ void fixWidth(QPushButton* button, const QStringList& texts);
 QString guardedCellsText(qint64 count);
 
 /// Shows the result of an export in a message box. `fault` is empty if the file was written.
+/// `caveats` are the reasons why the file may be incomplete.
 void showWritten(QWidget* window, const QString& title, const QString& path, const QString& fault,
-                 qint64 guardedCells = 0);
+                 qint64 guardedCells = 0, const QStringList& caveats = {});
 
 /// Reserves the space of a hidden button, so that its neighbours do not move under the pointer.
 void keepSpaceWhenHidden(QPushButton* button, bool keepsSpace);

@@ -127,8 +127,10 @@ void HistoryPage::endExport(const QString& fault, qint64 readings) {
   const qint64 horizonNs = exporting_->readings != nullptr ? exporting_->readings->expiredBeforeNs()
                                                            : plottedHorizonNs(review_);
   exporting_.reset();
-  // The status line is too short for the note.
-  if (saved && guardedCells > 0) showWritten(this, tr("Export"), path, {}, guardedCells);
+  // The status line is too short for these notes.
+  const QStringList lostPeriods = openLostPeriods();
+  if (saved && (guardedCells > 0 || !lostPeriods.isEmpty()))
+    showWritten(this, tr("Export"), path, {}, guardedCells, lostPeriods);
   if (!saved) return say(tr("Could not write %1: %2").arg(path, why));
   const QString written = readings > 0 ? tr("Wrote %1 readings to %2").arg(readings).arg(path)
                                        : tr("Wrote %1").arg(path);

@@ -200,20 +200,16 @@ void RunWindow::saveExport(const QString& path, const HistoryAnswer& answer) {
   setWindowTitle(tr("Compare runs"));
   QString error = answer.fault;
   qint64 guardedCells = 0;
+  QStringList caveats = page_->openLostPeriods();
   if (const auto* const exported = std::get_if<RunExport>(&answer.body)) {
     QSaveFile file(path);
     const bool saved =
         file.open(QIODevice::WriteOnly) && file.write(exported->contents) >= 0 && file.commit();
     if (!saved) error = file.errorString();
     guardedCells = exported->guardedCells;
-    if (saved && exported->expiredBeforeNs != 0) {
-      const QString note = guardedCells > 0 ? guardedCellsText(guardedCells) : QString();
-      const QString text = tr("Saved to %1. %2, so the file is incomplete.")
-                               .arg(path, expiryText(exported->expiredBeforeNs, zone_));
-      return showMessage(this, tr("Export"), text, note, false);
-    }
+    if (exported->expiredBeforeNs != 0) caveats += expiryText(exported->expiredBeforeNs, zone_);
   }
-  showWritten(this, tr("Export"), path, error, guardedCells);
+  showWritten(this, tr("Export"), path, error, guardedCells, caveats);
 }
 
 }  // namespace cohort::console

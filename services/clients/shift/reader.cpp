@@ -1,10 +1,10 @@
 #include "services/clients/shift/reader.h"
-#include "services/clients/scheduling/api.h"
 
 #include <algorithm>
 #include <ranges>
 
 #include "platform/tools/news.h"
+#include "services/clients/scheduling/api.h"
 #include "services/clients/shift/report_builder.h"
 
 namespace cohort::services::shift {
@@ -119,10 +119,6 @@ task::Task<Result<void>> add_archived_notes(client::Process& process, Request re
   }
   co_return Result<void>{};
 }
-
-}  // namespace
-
-namespace {
 
 task::Task<Result<Report>> read_record(client::Process& process, Request request) {
   if (request.from >= request.to) {

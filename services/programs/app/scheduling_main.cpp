@@ -1,7 +1,6 @@
 // cohort-scheduling: the member of scheduling at one site.
 #include <chrono>
 #include <filesystem>
-
 #include <random>
 #include <system_error>
 

@@ -20,7 +20,6 @@
 #include "services/clients/scheduling/api.h"
 #include "services/programs/cli/arguments.h"
 #include "services/programs/cli/certificate_report.h"
-
 #include "services/programs/cli/shell_quote.h"
 #include "services/programs/cli/words.h"
 

@@ -48,7 +48,8 @@ RecordKeeper::RecordKeeper(Shelf& shelf, RecordFiles& files, RecordRetention ret
 void RecordKeeper::load() {
   if (!files_.chapters().empty()) newest_ = files_.chapters().back().name;
   const Result<Bytes> file = shelf_.read_file(kNotesFile, 0, limits::kMaxPackedBytes);
-  if (file && file->empty()) return;
+  has_notes_file_ = !file || !file->empty();
+  if (!has_notes_file_) return;
   const Result<NotesHeader> header =
       file ? read_notes_file(*file, files_.notes()) : std::unexpected(file.error());
   if (!header) {
@@ -61,6 +62,17 @@ void RecordKeeper::load() {
   }
   files_.notes().set_coverage(header->coverage);
   clock_ = header->clock;
+}
+
+bool RecordKeeper::notice_lost_chapters() {
+  // A chapter expires only after the notes file covers it.
+  const auto& chapters = files_.chapters();
+  if (chapters.empty() || chapters.front().name.first <= files_.notes().coverage().before)
+    return false;
+  files_.notes().set_coverage({files_.note_horizon(), chapters.front().name.first});
+  has_unsaved_notes_ = true;
+  // Releases before 0.4 have neither a notes file nor packed chapters.
+  return has_notes_file_ || std::ranges::any_of(chapters, &StoredChapter::is_packed);
 }
 
 void RecordKeeper::tick(const Tick& now) {

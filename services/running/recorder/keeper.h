@@ -34,6 +34,9 @@ class RecordKeeper {
 
   /// Reads the archived notes and the clock. Blocks on disk I/O.
   void load();
+  /// Returns true, once for each loss, if the oldest chapters are gone without having expired, or
+  /// if their archived notes are gone. Requires: no other member has a copy.
+  bool notice_lost_chapters();
 
   struct Tick {
     WallTime wall = {};
@@ -91,6 +94,7 @@ class RecordKeeper {
   std::optional<Duration> since_save_;  ///< Running time; empty before the first tick.
   bool may_pack_ = false;
   bool is_writing_ = false;
+  bool has_notes_file_ = false;  ///< True if load() has found one, even a damaged one.
   bool has_unsaved_notes_ = false;
   // These failures suspend the work until the next tick.
   bool has_pack_failed_ = false;

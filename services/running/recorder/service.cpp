@@ -193,12 +193,16 @@ task::Task<void> RecorderService::catch_up() {
     co_await process.scheduler().sleep_for(kFetchPause);
   }
   if (process.closed()) co_return;
+  const bool had_chapters = !files_.chapters().empty();
   if (files_.last() < base_.last() && options_.on_loss) {
-    options_.on_loss(files_.chapters().empty() ? WallTime() : files_.chapters().back().name.from,
+    options_.on_loss(had_chapters ? files_.chapters().back().name.from : WallTime(),
                      base_.to_item().at);
   }
   if (files_.last() < base_.last() || files_.digest() != base_.digest()) {
     files_.begin(base_.to_item());
+  }
+  if (options_.on_loss && keeper_.notice_lost_chapters() && had_chapters) {
+    options_.on_loss(WallTime(), files_.horizon());
   }
   for (const Added& added : waiting_) write(added);
   waiting_.clear();

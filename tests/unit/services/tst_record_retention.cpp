@@ -187,6 +187,27 @@ class TstRecordRetention : public QObject {
     QVERIFY(record.list({.from = record_day(2), .lot = "L1"}).entries.empty());
   }
 
+  void lostOldestChapter_isToldFromExpiry_andNoticedOnce() {
+    test::MemoryShelf shelf;
+    const auto restart_notices_loss = [&shelf] {
+      KeptRecord restarted(shelf, {});
+      const bool is_noticed = restarted.keeper.notice_lost_chapters();
+      restarted.tick(40);
+      return is_noticed;
+    };
+    KeptRecord record(shelf, {.max_bytes = 10'000});
+    record.tick(0);
+    record.add_days(0, 40);
+    QVERIFY(record.files.horizon().ns != 0);
+    QVERIFY(!restart_notices_loss());
+    shelf.set_aside(record.files.chapters().front().name);
+    QVERIFY(restart_notices_loss());
+    QVERIFY(!restart_notices_loss());
+    shelf.remove_file(kNotesFile);
+    QVERIFY(restart_notices_loss());
+    QVERIFY(!restart_notices_loss());
+  }
+
   void byteBudget_deletesTheOldest_andAnswersSaySo() {
     test::MemoryShelf shelf;
     KeptRecord record(shelf, {.max_bytes = 10'000});
