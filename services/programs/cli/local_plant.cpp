@@ -23,6 +23,8 @@ bool is_own_regular_file(const std::filesystem::path& path) {
 }  // namespace
 
 Result<std::filesystem::path> find_local_plant(const std::filesystem::path& folder) {
+  const auto installed = config::read_plant_file(kInstalledPlantFile);
+  const bool has_service = installed && config::is_one_machine_plant(*installed);
   std::set<std::string> names;
   std::error_code error;  // A folder that cannot be read has no plant.
   for (std::filesystem::directory_iterator entry(folder, error), end; !error && entry != end;
@@ -32,16 +34,14 @@ Result<std::filesystem::path> find_local_plant(const std::filesystem::path& fold
     const auto plant = config::read_plant_file(path);
     if (!plant || !config::is_one_machine_plant(*plant)) continue;
     std::error_code ignored;
-    if (std::filesystem::exists(config::site_directory(*plant, plant->sites.front().number),
-                                ignored)) {
+    const SiteId site = plant->sites.front().number;
+    const bool has_moved = has_service && installed->plant.name == plant->plant.name &&
+                           !std::filesystem::exists(config::database_path(*plant, site), ignored);
+    if (!has_moved && std::filesystem::exists(config::site_directory(*plant, site), ignored))
       names.insert(path.filename().string());
-    }
   }
   if (names.size() == 1) return (folder / *names.begin()).lexically_normal();
-  if (names.empty()) {
-    const auto installed = config::read_plant_file(kInstalledPlantFile);
-    if (installed && config::is_one_machine_plant(*installed)) return kInstalledPlantFile;
-  }
+  if (names.empty() && has_service) return kInstalledPlantFile;
   std::string text = "no plant file specified; use --config FILE or set COHORT_CONFIG";
   if (!names.empty()) {
     text += harmless(fmt::format(". This folder has several: {}", fmt::join(names, ", ")));
