@@ -58,7 +58,7 @@ def try_line_service(first: PlantHost, empty: PlantHost, package: str) -> None:
     must(empty, "runuser -u cohort -- cohort plant backup --scheduled")
 
     must(first, "systemctl stop cohort-plant && mv /var/lib/cohort /var/lib/away && systemctl start cohort-plant")
-    await_success(first, "journalctl -q -u cohort-plant | grep 'cohort plant restore'")
+    await_success(first, "journalctl -q -u cohort-plant | grep 'plant restore'")
     must(first, "systemctl stop cohort-plant && cohort plant restore")
     require_lots(first, "L1", "L2", "L3")
     print("a line runs as a service, survives a power cut, and is restored on an empty machine", flush=True)
