@@ -6,7 +6,9 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -32,6 +34,7 @@ struct LotCarrier {
   std::uint32_t wafers = 0;   ///< bit 0: a wafer is in slot 1, and so on
   std::uint8_t port = 0;      ///< to which it was brought; 0: it is not known
   bool is_announced = false;  ///< the station may have been told that it comes
+  std::map<std::uint8_t, std::string> wafer_ids = {};  ///< The IDs that the plant knows, by slot.
   bool operator==(const LotCarrier&) const = default;
 };
 inline constexpr std::uint32_t kFullCarrier = (1U << 25) - 1;
@@ -152,6 +155,9 @@ struct JobStatus {
   /// Equipment::await_completion(), for a station that reports no times.
   Duration max_end_age = {};
   JobResults results = {};  ///< Wafer outcomes and measurements of a completed job.
+  /// digest_wafer_id() of each reported ID that contradicts LotCarrier::wafer_ids, by lot. The lot
+  /// is empty if it is unknown.
+  std::set<std::pair<std::string, std::uint64_t>> stray_wafers = {};
   bool operator==(const JobStatus&) const = default;
 };
 

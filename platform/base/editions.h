@@ -34,6 +34,18 @@ inline constexpr StrictRule kRequireApply{2027};
 inline constexpr StrictRule kHoldUnverified{2027};
 /// A one-machine plant that has run before does not start without its data folder.
 inline constexpr StrictRule kDataFolderRequired{2027};
+/// A route version fixes only the sequence of operations, so edits reach the WIP.
+inline constexpr StrictRule kCurrentOperations{2027};
+/// The lots of a batch have the same content version.
+inline constexpr StrictRule kUniformBatches{2027};
+/// A tool must report as many sites as the step's plan has.
+inline constexpr StrictRule kCompleteSamples{2027};
+/// A tool that names carriers only by their port gets no job whose port is unknown.
+inline constexpr StrictRule kKnownCarriers{2027};
+/// Queue times start at the planned end of an overdue step, and no route change ends one silently.
+inline constexpr StrictRule kStrictQueueTimes{2027};
+/// Ending a hold or resolving a job needs the same role, reason and approval in every command.
+inline constexpr StrictRule kNoSideDoors{2027};
 
 }  // namespace strict
 

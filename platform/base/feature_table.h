@@ -212,5 +212,11 @@ inline constexpr Feature kEditions{6};
 inline constexpr Feature kLostPeriods{6};
 /// A clock that is far behind needs confirmation. A clock step moves no due date and purges no lot.
 inline constexpr Feature kClockChecks{6};
+/// Operations are recognized by their work, and a step's record has its content version.
+inline constexpr Feature kOperationIdentity{6};
+/// Jobs carry wafer IDs and the step's whole measurement plan. Measuring again is not a rework.
+inline constexpr Feature kWaferIdentity{6};
+/// Late entries are judged by past restrictions, and queue times survive mistakes.
+inline constexpr Feature kPastRestrictions{6};
 
 }  // namespace cohort::feature

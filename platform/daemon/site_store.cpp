@@ -9,6 +9,7 @@
 #include <random>
 
 #include "platform/base/editions.h"
+#include "platform/base/shell_quote.h"
 #include "platform/config/restore_marker.h"
 
 namespace cohort::daemon {
@@ -192,7 +193,7 @@ class StoreOpener {
                     "  To restore a backup:           cohort --config {2} plant restore [FOLDER]\n"
                     "  To go on without these data:   cohort --config {2} plant accept-loss\n"
                     "  To start a new plant instead:  cohort --config {2} plant reset",
-                    cause, period, plant_.path.native()));
+                    cause, period, shell_quote(plant_.path)));
   }
 
   /// Records a loss before the marks that prove it are replaced.

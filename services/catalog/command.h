@@ -102,8 +102,9 @@ struct Command {
   Target target = Target::kNone;
   Roles roles;  ///< Any one of these roles is sufficient.
   Feature feature = {kFirstLevel};
-  bool needs_approval = false;          ///< True if the two-person rule applies.
-  std::string_view approval_flag = {};  ///< If set, the rule applies only with this flag.
+  bool needs_approval = false;               ///< True if the two-person rule applies.
+  std::string_view approval_flag = {};       ///< If set, the rule applies only with this flag.
+  Feature approval_feature = {kFirstLevel};  ///< The rule applies only with this feature.
 
   std::string_view summary = {};  ///< One line for help texts and the OpenAPI document.
   // In the next three texts, "{name}" stands for the value of a field.

@@ -256,6 +256,29 @@ void describe_route_changes(Table& table) {
        .operation = "changeRoute"});
 }
 
+void describe_route_update(Table& table) {
+  table.push_back(
+      {.name = "lots update-routes",
+       .message = "update-routes",
+       .roles = Role::kEngineer,
+       .feature = feature::kOperationIdentity,
+       .summary = "Move all lots to the same place in the current version of their route",
+       .title = "Move all lots to the current route versions",
+       .effect = "Lots will run the operations that were inserted ahead of them. A lot stays on "
+                 "its version if its place is unclear.",
+       .done = "routes updated",
+       .fields =
+           {reason_field(),
+            flag_field(
+                "new_masks", "--new-masks", "New masks",
+                "also move the lots that were patterned with masks that have since been replaced"),
+            flag_field("lift_restrictions", "--lift-restrictions", "Lift restrictions",
+                       "allow the change to end a running queue time, wait or dedication")},
+       .action = 64,
+       .route = "update-routes",
+       .operation = "updateRoutes"});
+}
+
 void describe_route_edit(Table& table) {
   table.push_back(
       {.name = "lots edit-route",
@@ -486,6 +509,7 @@ void describe_lot_commands(Table& table) {
   describe_ids(table);
   describe_resolve(table);
   describe_route_changes(table);
+  describe_route_update(table);
   describe_route_edit(table);
   describe_dispatch_controls(table);
   describe_step_overrides(table);

@@ -72,6 +72,9 @@ void describe_track_out(Table& table) {
        .target = Target::kLot,
        .roles = Role::kOperator,
        .feature = feature::kManualJobs,
+       .needs_approval = true,
+       .approval_flag = "resolve",
+       .approval_feature = feature::kPastRestrictions,
        .summary = "Complete a tracked-in step, and record its measurements",
        .title = "Track out lot {lot}",
        .effect = "The step is recorded as done. A value outside its limits holds the lot.",
@@ -85,7 +88,11 @@ void describe_track_out(Table& table) {
                              "site, or pass or fail"),
                   {"comment", "--comment", "Comment", "comment for the lot's history"},
                   event_time_field(),
-                  late_entry_reason_field()},
+                  optional_reason_field(
+                      "reason; required with the actual time, and after an abort"),
+                  flag_field("resolve", "--resolve", "Resolve",
+                             "request a second person's approval, to complete a step that was "
+                             "aborted or undone")},
        .action = 54,
        .route = "lots/{lot}/track-out",
        .operation = "trackOutLot"});

@@ -26,5 +26,7 @@ cohort_add_library(dispatch LAYER services INSTRUMENTED
     types/manual_commands.h types/manual_state.h state/manual_fields.h
     rules/lot_ids.cpp rules/lot_ids.h rules/lot_import.cpp rules/lot_import.h types/import_commands.h
     CUT rules/private_routes.cpp rules/private_routes.h rules/private_steps.cpp rules/private_steps.h rules/route_change.h types/route_edit.h
+    CUT rules/route_edits.cpp rules/route_edits.h rules/recipe_renames.cpp rules/recipe_renames.h
+    rules/late_entries.cpp rules/late_entries.h types/past_restriction.h
   DEPS base wire stations catalog dispatch_rules plant_fab
   EXTERNAL fmt::fmt)

@@ -4,12 +4,15 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "services/plant_book/rules/change_control.h"
 #include "services/plant_book/rules/chart_checks.h"
 #include "services/plant_book/rules/derived_rules.h"
+#include "services/plant_book/rules/eligibility.h"
 #include "services/plant_book/rules/lot_import.h"
+#include "services/plant_book/rules/route_edits.h"
 #include "services/plant_book/rules/routes.h"
 #include "services/plant_book/rules/track_in_checks.h"
 #include "services/plant_book/state/book_time.h"
@@ -19,6 +22,8 @@ namespace cohort::services::dispatch {
 namespace {
 
 constexpr std::size_t kLotsNamed = 4;
+/// Limit on each list of the lots that a route edit concerns.
+constexpr std::size_t kMaxEditedLots = 2'000;
 
 /// Two places of one phase and step are the same to a person.
 enum class Phase : std::uint8_t { kNotBegun, kBegun, kHeld, kOver };
@@ -98,56 +103,141 @@ std::string change_of_route(const Book& before, const ChangeRoute& to) {
                      step_text(before, moved), difference_text(before, lot, to.next_step));
 }
 
-/// Lots that stay on the version that they began with, or are on the present one again.
-void add_versions(const Book& before, const Book& after, std::set<std::string>& told,
-                  std::vector<std::string>& lines) {
-  std::vector<std::string> kept;
+/// Returns true if two routes have the same steps, content and rules. Each belongs to its book.
+bool is_unchanged(const Book& before, stations::Route old_route, const Book& after,
+                  const stations::Route& route) {
+  const auto is_same_recipe = [&](std::size_t old_recipe, std::size_t recipe) {
+    return before.model.recipes[old_recipe].name == after.model.recipes[recipe].name;
+  };
+  if (!std::ranges::equal(old_route.steps, route.steps, is_same_recipe)) return false;
+  old_route.steps = route.steps;
+  return old_route == route;
+}
+
+/// Returns true if a step ahead of the lot has new instructions, materials, limits or tools.
+bool has_new_content(const Book& before, const Lot& was, const Book& after, const Lot& lot) {
+  const stations::Route& old_route = before.route_of(was);
+  const stations::Route& route = after.route_of(lot);
+  for (std::uint16_t step = lot.step; step < stations::step_out(route); ++step) {
+    const auto family = [step](const Book& book, const stations::Route& each) {
+      return book.model.families[book.model.recipe_at(each, step).family].name;
+    };
+    if (route.spec_at(step) != old_route.spec_at(step) ||
+        family(before, old_route) != family(after, route) ||
+        (before.model.recipe_at(old_route, step).name != after.model.recipe_at(route, step).name &&
+         !stations::has_generated_recipe(after.model, route, step)))
+      return true;
+  }
+  return route.queue_limits != old_route.queue_limits;
+}
+
+/// Returns true if the lot is dedicated to a tool that may not run the step.
+bool is_stranded(const Book& book, const Lot& lot) {
+  return std::ranges::any_of(lot.flow.dedications, [&](const auto& entry) {
+    const auto& [step, name] = entry;
+    const BookStation* const tool = book.station(name);
+    return step >= lot.step && (tool == nullptr || !is_qualified(book, *tool, lot, step));
+  });
+}
+
+/// Returns the line that says what part of a model change does not reach a lot, or an empty text.
+/// "{}" stands for the lots.
+std::string_view describe_missed_edit(const Book& before, const Lot& was, const Book& after,
+                                      const Lot& lot) {
+  const auto current = [](const Book& book, const Lot& each) -> const stations::Route& {
+    return book.model.route_of(book.product_of(each));
+  };
+  if (lot.route == 0 || is_unchanged(before, current(before, was), after, current(after, lot)))
+    return {};
+  const bool follows_edits = after.rules().has(strict::kCurrentOperations);
+  const RouteGap gap = find_route_gap(after, lot);
+  if (is_private(after.route_of(lot))) {
+    if (!follows_edits) return "route changes do not reach the private route of {}";
+    return gap == RouteGap::kNone ? "" : "some changes do not reach the private route of {}";
+  }
+  if (!after.rules().has(feature::kOperationIdentity)) {
+    return "{} will stay on the previous route version; to switch a lot, run: cohort lots "
+           "change-route";
+  }
+  if (follows_edits && gap == RouteGap::kUnmatchedStep)
+    return "{} will keep a step that was removed, or whose new row is ambiguous";
+  if (follows_edits && gap == RouteGap::kMask)
+    return "{} will keep the old masks, because the wafers are patterned (see --new-masks)";
+  if (follows_edits && gap == RouteGap::kContent) return "{} will keep an old queue time or rule";
+  const bool is_only_busy =
+      has_same_sequence(after.earlier_routes.at(lot.route), current(after, lot));
+  if (gap == RouteGap::kNone && (was.route != 0 || is_only_busy)) return {};
+  return follows_edits ? "{} will stay on the previous route version, which fixes only the sequence"
+                       : "{} will stay on the previous route version, which no edit reaches";
+}
+
+/// Says which lots a model change reaches, and which it does not.
+void add_route_edits(const Book& before, const Book& after, std::set<std::string>& told,
+                     std::vector<std::string>& lines) {
+  std::map<std::string_view, std::vector<std::string>> missed;
   std::vector<std::string> back;
-  std::vector<std::string> unaffected;
+  std::vector<std::string> reached;
+  bool can_update = false;
   for (const auto& [name, lot] : after.active) {
-    if (lot.route != 0 && is_private(after.route_of(lot))) unaffected.push_back(name);
-    const auto was = before.active.find(name);
-    if (was == before.active.end() || was->second.route == lot.route) continue;
-    told.insert(name);
-    if (lot.route == 0) back.push_back(name);
-    if (was->second.route == 0) kept.push_back(name);
+    const auto found = before.active.find(name);
+    if (found == before.active.end()) continue;
+    const Lot& was = found->second;
+    const std::string_view line = describe_missed_edit(before, was, after, lot);
+    const bool is_back = was.route != 0 && lot.route == 0;
+    const bool is_reached = has_new_content(before, was, after, lot);
+    if (!line.empty()) missed[line].push_back(name);
+    const bool is_relabelled = before.route_of(was).operations != after.route_of(lot).operations;
+    const bool is_stuck = is_stranded(after, lot) && !is_stranded(before, was);
+    if (is_relabelled)
+      missed["the operation labels of {} change; print new travelers"].push_back(name);
+    if (is_stuck) {
+      missed["the dedicated tool of {} can no longer run its step; use cohort lots dedicate"]
+          .push_back(name);
+    }
+    if (is_back) back.push_back(name);
+    if (is_reached) reached.push_back(name);
+    can_update = can_update || (!line.empty() && !is_private(after.route_of(lot)));
+    if ((!line.empty() || is_back || is_reached || is_relabelled || is_stuck) &&
+        lot.order == was.order && fate(after, was, lot).empty())
+      told.insert(name);
   }
-  if (!kept.empty()) {
-    lines.push_back(
-        fmt::format("{} will stay on the previous route version; to switch a lot, run: cohort lots "
-                    "change-route",
-                    lots_text(kept)));
-  }
-  if (!unaffected.empty() && before.model.routes != after.model.routes) {
-    lines.push_back(
-        fmt::format("route changes do not reach the private route of {}", lots_text(unaffected)));
-  }
+  for (const auto& [line, lots] : missed)
+    lines.push_back(fmt::format(fmt::runtime(line), lots_text(lots, kMaxEditedLots)));
+  if (can_update && after.rules().has(feature::kOperationIdentity))
+    lines.emplace_back("to move these lots to the current version, run: cohort lots update-routes");
   if (!back.empty()) {
     lines.push_back(fmt::format("{} {} back on the current route version", lots_text(back),
                                 back.size() == 1 ? "is" : "are"));
   }
+  if (reached.empty()) return;
+  lines.push_back(fmt::format("the changed instructions, materials and limits apply at once to {}",
+                              lots_text(reached)));
 }
 
-/// Lists the lots that keep their steps, but get new instructions, materials or limits for them.
-void add_changed_specs(const Book& before, const Book& after, std::set<std::string>& told,
-                       std::vector<std::string>& lines) {
-  std::vector<std::string> lots;
-  for (const auto& [name, lot] : after.active) {
-    const auto was = before.active.find(name);
-    if (was == before.active.end() || lot.route != 0 || was->second.route != 0) continue;
-    const stations::Route& old_route = before.route_of(was->second);
-    const stations::Route& route = after.route_of(lot);
-    for (std::uint16_t step = lot.step; step < stations::step_out(route); ++step) {
-      if (route.spec_at(step) == old_route.spec_at(step)) continue;
-      lots.push_back(name);
-      if (lot.order == was->second.order && fate(after, was->second, lot).empty())
-        told.insert(name);
-      break;
-    }
+/// Puts the restrictions that a model would lift first.
+void add_lifted(const Book& book, const stations::PlantModel& model,
+                std::vector<std::string>& lines) {
+  const std::string lifted = describe_lifted(book, model, assign_routes(book, model),
+                                             book.rules().has(strict::kCurrentOperations));
+  if (lifted.empty()) return;
+  std::erase(lines, "no immediate change");
+  lines.insert(lines.begin(), "restrictions lifted or moved: " + lifted);
+}
+
+/// Lists the lots that have moved to the current version, by their next step.
+void add_updated_routes(const Book& before, const Book& after, std::set<std::string>& told,
+                        std::vector<std::string>& lines) {
+  std::map<std::string, std::vector<std::string>> lots;
+  for (const auto& [name, was] : before.active) {
+    const Lot* const lot = after.lot(name);
+    if (was.route == 0 || lot == nullptr || lot->route != 0) continue;
+    told.insert(name);
+    const std::string next = is_over(lot->state) ? "no further step" : step_text(after, *lot);
+    lots[next + (lot->state == LotState::kHeld ? ", on hold" : "")].push_back(name);
   }
-  if (lots.empty()) return;
-  lines.push_back(fmt::format("the changed instructions, materials and limits apply at once to {}",
-                              lots_text(lots)));
+  for (const auto& [step, names] : lots)
+    lines.push_back(
+        fmt::format("{} will continue with {}", lots_text(names, kMaxEditedLots), step));
 }
 
 void add_lots(const Book& before, const Book& after, const std::set<std::string>& told,
@@ -310,23 +400,17 @@ Result<std::string> consequence_of(const PlantBook& book, const Command& command
                     describe_awaited_check(before.book(), *before.book().lot(waive->lot))));
   }
   add_tracking(before.book(), after.book(), command, told, lines);
-  if (to != nullptr) add_versions(before.book(), after.book(), told, lines);
-  if (to != nullptr) add_changed_specs(before.book(), after.book(), told, lines);
+  if (to != nullptr) add_route_edits(before.book(), after.book(), told, lines);
+  if (std::holds_alternative<UpdateRoutes>(command))
+    add_updated_routes(before.book(), after.book(), told, lines);
   if (!applied.notice.empty()) lines.push_back(applied.notice);
   if (applied.planned > 0) lines.push_back(fmt::format("planned starts: {}", applied.planned));
   if (!applied.released.empty()) {
     lines.push_back(fmt::format("new lots: {}", fmt::join(applied.released, ", ")));
   }
   add_lots(before.book(), after.book(), told, lines);
-  if (!applied.edition_warning.empty() && to == nullptr) lines.push_back(applied.edition_warning);
-  if (to != nullptr) {
-    const std::string lifted =
-        describe_lifted(before.book(), to->model, assign_routes(before.book(), to->model));
-    if (!lifted.empty()) {
-      std::erase(lines, "no immediate change");
-      lines.insert(lines.begin(), "restrictions lifted or moved: " + lifted);
-    }
-  }
+  if (!applied.warning.empty() && to == nullptr) lines.push_back(applied.warning);
+  if (to != nullptr) add_lifted(before.book(), to->model, lines);
   return fmt::format("{}", fmt::join(lines, "; "));
 }
 

@@ -40,6 +40,12 @@ Result<void> check_active(const Book& book, const Lot& lot) {
     return corrupt("lot {}: product {}, area {} or step {} is not in the model", lot.id,
                    lot.product, lot.area, lot.step);
   }
+  if (lot.route != 0) {
+    const std::uint16_t exit = stations::step_out(book.model.route_of(book.product_of(lot)));
+    const stations::StepMatches& matches = book.earlier_routes.at(lot.route).matches;
+    if (!matches.empty() && (std::ranges::max(matches) != exit || matches.back() != exit))
+      return corrupt("lot {}: its route version does not match the current one", lot.id);
+  }
   if (!has_valid_flow(book.route_of(lot), lot.flow)) {
     return corrupt("lot {}: a dedication, rework count or timer has an invalid step", lot.id);
   }
@@ -143,8 +149,15 @@ Result<void> check_earlier_routes(const Book& book) {
           return limit.from_step >= 1 && limit.from_step < limit.to_step &&
                  limit.to_step <= steps.size();
         });
-    if (number == 0 || steps.empty() || !has_recipes || !has_steps ||
-        !stations::has_valid_rules(earlier.route)) {
+    const bool has_valid_copies = std::ranges::all_of(earlier.copies, [&steps](const auto& copy) {
+      return copy.second.original >= 1 &&
+             std::max(copy.first, copy.second.original) <= steps.size();
+    });
+    const bool has_valid_matches = earlier.matches.empty()
+                                       ? earlier.copies.empty() && earlier.kept_recipe_step == 0
+                                       : earlier.matches.size() == steps.size() + 2;
+    if (number == 0 || steps.empty() || !has_valid_copies || !has_valid_matches || !has_recipes ||
+        !has_steps || !stations::has_valid_rules(earlier.route)) {
       return corrupt("version {} of route {} has invalid steps or queue-time limits", number, name);
     }
   }

@@ -32,6 +32,7 @@
 #include "services/plant_book/rules/recovery.h"
 #include "services/plant_book/rules/release_plan.h"
 #include "services/plant_book/rules/rework.h"
+#include "services/plant_book/rules/route_edits.h"
 #include "services/plant_book/rules/routes.h"
 #include "services/plant_book/rules/stalls.h"
 #include "services/plant_book/rules/station_states.h"
@@ -139,6 +140,7 @@ Applied PlantBook::apply(const Command& command, PlantTime at_ms, const Origin& 
   note_time_jump(book_, at_ms);
   book_.now_ms = std::max(book_.now_ms, at_ms);
   book_.origin.may_waive = origin.may_waive;
+  book_.origin.has_two_person_rule = origin.has_two_person_rule;
   decay_waits(book_);
   archive_excess(change);
   release_due(change);
@@ -161,6 +163,7 @@ Applied PlantBook::apply(const Command& command, PlantTime at_ms, const Origin& 
     drop_surplus_entries(book_);
     has_surplus_entries_ = has_surplus_entries(book_);
   }
+  release_kept_recipes(change);
   skip_transfers(change);
   free_stocker_places(change);
   divert_carriers(change);

@@ -24,14 +24,15 @@ bool has_steps_before_mark(const ToolProfile& profile) {
   return marked_step(profile) != steps_for(profile, "start").begin();
 }
 
-/// Returns true if the host could take any carrier at the tool for one of a hand-loaded job's.
+/// Returns true if the host could take any carrier at the tool for one of the job's.
 bool lacks_confirmed_port(const ToolProfile& profile, const Job& job) {
   const auto names_only_its_port = [](const EventRule& rule) {
     const bool needs_answer = rule.means == Meaning::kCarrierWaiting || !rule.run.empty();
     return needs_answer && (rule.fields.port || rule.at_port != 0) && !rule.fields.carrier &&
            !rule.fields.job;
   };
-  return job.is_hand_loaded && std::ranges::any_of(profile.events, names_only_its_port) &&
+  return (job.is_hand_loaded || (profile.job.needs_known_port && job.to.empty())) &&
+         std::ranges::any_of(profile.events, names_only_its_port) &&
          std::ranges::any_of(carriers_of(job),
                              [](const LotCarrier& each) { return each.port == 0; });
 }
@@ -98,10 +99,14 @@ void JobStarter::prepare(const Job& job, bool is_resumed, Prepared done) {
 
 void JobStarter::begin(const Handle& preparation, Prepared done) {
   if (lacks_confirmed_port(*parts_.link.profile(), preparation->job)) {
+    const char* const remedy = preparation->job.is_hand_loaded
+                                   ? "track in with --port"
+                                   : "let vehicles deliver to its ports";
     return done(
         make_error(Errc::kInvalidArgument,
-                   "the tool identifies carriers only by their load port, but none was "
-                   "confirmed; set carriers.ports in its profile, and track in with --port"));
+                   fmt::format("the tool identifies carriers only by their load port, but none was "
+                               "confirmed; set carriers.ports in its profile, and {}",
+                               remedy)));
   }
   const bool is_exclusive = has_steps_before_mark(*parts_.link.profile());
   for (const auto& [key, other] : preparations_) {

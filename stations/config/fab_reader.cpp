@@ -131,6 +131,11 @@ void FabReader::read_safety(Reader& fab) {
     safety_.edition_changes.emplace_back(
         "if the data folder is missing, the plant does not start until `cohort plant reset`");
   }
+  if (model_.edition == kNoEdition) {
+    safety_.edition_changes.emplace_back(
+        "route edits reach the lots on earlier versions, and the rules on batches, samples, "
+        "carriers, queue times and holds are stricter (docs/guide/editions.md)");
+  }
   const bool has_safety_key = fab.has("review_quality_holds") || fab.has("pause_after_restore");
   note_release3_rules(has_safety_key, has_level5_fields(model_), model_.edition, safety_);
 }

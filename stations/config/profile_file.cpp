@@ -84,6 +84,7 @@ void apply_edition_defaults(std::uint16_t edition, ProfileFile& file) {
   if (strict::kHoldUnverified.is_in(edition) && !file.lines.contains("job.hold_unverified")) {
     file.profile.job.hold_unverified = true;
   }
+  file.profile.job.needs_known_port = strict::kKnownCarriers.is_in(edition);
 }
 
 Result<std::uint16_t> readings_port_of(const config::Station& station) {

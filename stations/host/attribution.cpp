@@ -54,11 +54,41 @@ std::optional<WaferName> parse_wafer_name(const std::string& id) {
                    id[separator] == '.' && id.size() == separator + 3};
 }
 
+/// A wafer of the job, as an index into Job::lots and a slot.
+struct KnownWafer {
+  std::size_t lot = 0;
+  std::uint8_t slot = 0;
+};
+
+std::optional<KnownWafer> find_wafer(const Job& job, const std::string& id) {
+  for (std::size_t lot = 0; lot < job.carriers.size() && !COHORT_MUTANT("scribe_is_a_slot");
+       ++lot) {
+    for (const auto& [slot, known] : job.carriers[lot].wafer_ids) {
+      if (known == id) return KnownWafer{lot, slot};
+    }
+  }
+  return std::nullopt;
+}
+
+/// Returns true if the plant knows the ID of each wafer that a value with this slot could be from.
+bool are_all_identified(const Job& job, LotMask lots, std::uint8_t slot) {
+  for (std::size_t lot = 0; lot < job.lots.size() && !COHORT_MUTANT("scribe_is_a_slot"); ++lot) {
+    if ((lots >> lot & 1U) == 0) continue;
+    const LotCarrier carrier = job.carrier_of(lot);
+    const bool is_identified = slot != 0
+                                   ? carrier.wafer_ids.contains(slot)
+                                   : std::ssize(carrier.wafer_ids) == std::popcount(carrier.wafers);
+    if (!is_identified) return false;
+  }
+  return lots != 0 && !COHORT_MUTANT("scribe_is_a_slot");
+}
+
 Attribution match_wafers(const JobRules& rules, const Job& job, const ToolEvent& event) {
   std::vector<std::string> owners;
   bool is_standard = false;
   for (const auto* const reports : {&event.values, &event.wafers}) {
     for (const ReportedValue& each : *reports) {
+      if (find_wafer(job, each.wafer)) return {Match::kNamed, all_lots(job)};
       const auto name = parse_wafer_name(each.wafer);
       if (name) owners.push_back(name->owner);
       is_standard = is_standard || (name && name->is_standard);
@@ -118,9 +148,24 @@ std::optional<JobValue> attribute_value(const JobRules& rules, const Job& job,
                   .source = value.source};
   result.quantity = plant_quantity_name(rules, value.quantity);
   if (!value.owner.empty()) lots &= match_names(rules, job, tool_job, {value.owner}).lots;
+  if (const auto known = find_wafer(job, value.wafer)) {
+    if (lots == 0) return std::nullopt;
+    const bool is_misplaced =
+        (lots >> known->lot & 1U) == 0 || (value.slot != 0 && value.slot != known->slot);
+    if (is_misplaced) result.wafer = digest_wafer_id(value.wafer);
+    result.lot = static_cast<std::uint8_t>(known->lot);
+    result.slot = known->slot;
+    return result;
+  }
   const auto name = parse_wafer_name(value.wafer);
   const LotMask by_name = name ? match_names(rules, job, {}, {name->owner}).lots : 0;
-  if (name && by_name != 0) {
+  // A tool without a reader names wafers after their places. Any other ID is a scribe.
+  const auto is_carrier = [&name](const std::string&, const LotCarrier& carrier) {
+    return carrier.id == name->owner;
+  };
+  const bool is_place = by_name != 0 && (name->is_standard || lots_where(job, is_carrier) != 0 ||
+                                         !are_all_identified(job, by_name, name->slot));
+  if (name && is_place) {
     lots &= by_name;
     if (result.slot == 0) result.slot = name->slot;
   }
@@ -129,12 +174,19 @@ std::optional<JobValue> attribute_value(const JobRules& rules, const Job& job,
     lots &= lots_where(job, [&result](const std::string&, const LotCarrier& carrier) {
       return (carrier.wafers >> (result.slot - 1) & 1U) != 0;
     });
-  } else if (!value.wafer.empty()) {
-    result.wafer = digest_item(secs::Item::ascii(value.wafer));
   }
+  const bool is_scribe = !is_place && ToolValue(value.wafer).number() != result.slot;
+  if (!value.wafer.empty() &&
+      (result.slot == 0 || (is_scribe && are_all_identified(job, lots, result.slot))))
+    result.wafer = digest_wafer_id(value.wafer);
   if (lots == 0 && !job.lots.empty()) return std::nullopt;
   if (std::has_single_bit(lots)) result.lot = static_cast<std::uint8_t>(std::countr_zero(lots));
   return result;
+}
+
+bool is_stray(const Job& job, const JobValue& value) {
+  const LotMask lots = value.lot == JobValue::kUnknownLot ? all_lots(job) : 1U << value.lot;
+  return value.wafer != 0 && (value.slot != 0 || are_all_identified(job, lots, 0));
 }
 
 }  // namespace cohort::stations

@@ -35,4 +35,7 @@ std::optional<JobValue> attribute_value(const JobRules& rules, const Job& job,
                                         const std::string& tool_job, LotMask lots,
                                         const ReportedValue& value);
 
+/// Returns true if the value's wafer ID contradicts the IDs of the job's wafers.
+bool is_stray(const Job& job, const JobValue& value);
+
 }  // namespace cohort::stations

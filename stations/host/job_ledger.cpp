@@ -616,6 +616,12 @@ JobStatus JobLedger::final_status(JobStatus status) {
                            : job.has_loss_sign      ? EventLoss::kSuspected
                                                     : EventLoss::kNone;
     status.results.outcomes = judge_wafers(*profile_, job.job, evidence, loss);
+    for (const JobValue& each : evidence) {
+      if (!is_stray(job.job, each) || status.stray_wafers.size() == kMaxWaferReports) continue;
+      // A wafer in the wrong place can concern any lot of the batch.
+      const bool has_lot = each.slot == 0 && each.lot < job.job.lots.size();
+      status.stray_wafers.emplace(has_lot ? job.job.lots[each.lot] : "", each.wafer);
+    }
     return status;
   }
   // Whoever resolves the job needs to know what the tool has said about its wafers.

@@ -20,8 +20,8 @@ struct JobValue {
   static constexpr std::uint8_t kUnknownLot = 255;
   std::uint8_t lot = kUnknownLot;  ///< Index into Job::lots.
   std::uint8_t slot = 0;           ///< Zero if unknown.
-  std::uint64_t wafer = 0;         ///< Hash of the wafer ID, if the slot is unknown. May be zero.
-  std::uint64_t event = 0;         ///< ToolEvent::digest, to detect a message that is sent again.
+  std::uint64_t wafer = 0;  ///< Hash of the ID, if it matches no wafer of the job. May be zero.
+  std::uint64_t event = 0;  ///< ToolEvent::digest, to detect a message that is sent again.
   double value = 0;
   std::string quantity = {};  ///< Empty for the recipe's first quantity.
   /// Site number, or zero if unknown. Unset if the profile averages the values of a wafer.

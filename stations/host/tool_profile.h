@@ -185,6 +185,8 @@ struct JobRules {
   bool count_wafers = true;  ///< Whether a wafer that the tool does not report holds its lot.
   /// Whether a wafer whose report may have been lost is in doubt, instead of unverified.
   bool hold_unverified = false;
+  /// True if jobs that vehicles deliver need a known load port too. The edition sets it.
+  bool needs_known_port = false;
   /// True if the list that `results` reads never has rows of an earlier job.
   bool clears_results = false;
   bool operator==(const JobRules&) const = default;

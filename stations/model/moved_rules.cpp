@@ -42,12 +42,12 @@ std::map<std::string_view, StepSet> references_by_role(const Route& route) {
 class RouteEdit {
  public:
   RouteEdit(const PlantModel& before, const Route& old_route, const PlantModel& after,
-            const Route& new_route)
+            const Route& new_route, StepMatcher matcher)
       : before_(before),
         old_route_(old_route),
         after_(after),
         new_route_(new_route),
-        matches_(match_steps(before, old_route, after, new_route)) {}
+        matches_(matcher(before, old_route, after, new_route)) {}
 
   /// Returns true if a step has another number than before, or the route another length.
   bool renumbers_steps() const {
@@ -88,13 +88,20 @@ class RouteEdit {
   }
 
  private:
+  /// Returns true if a step has no match, but the same instructions are still at its number.
+  bool is_next_to_its_copy(std::uint16_t step) const {
+    const std::string& instructions = old_route_.spec_at(step).instructions;
+    return step < matches_.size() && matches_[step] == 0 && !instructions.empty() &&
+           instructions == new_route_.spec_at(step).instructions;
+  }
+
   /// Returns the step numbers that were kept although their steps are now elsewhere.
   StepSet moved_steps(const StepSet& old_steps, const StepSet& new_steps) const {
     StepSet expected;
     for (const std::uint16_t step : old_steps) expected.insert(matches_[step]);
     StepSet moved;
     for (const std::uint16_t first : new_steps) {
-      if (expected.contains(first)) continue;
+      if (expected.contains(first) || is_next_to_its_copy(first)) continue;
       // The former step may have received a neighbour's rule, so follow the run of kept numbers.
       // The numbers were not updated if the run ends at a step that has lost its rule.
       StepSet run;
@@ -117,12 +124,13 @@ class RouteEdit {
 
 }  // namespace
 
-std::vector<std::string> find_moved_rules(const PlantModel& before, const PlantModel& after) {
+std::vector<std::string> find_moved_rules(const PlantModel& before, const PlantModel& after,
+                                          StepMatcher matcher) {
   std::vector<std::string> lines;
   for (const Route& new_route : after.routes) {
     const auto old_route = std::ranges::find(before.routes, new_route.name, &Route::name);
     if (old_route == before.routes.end()) continue;
-    const RouteEdit edit(before, *old_route, after, new_route);
+    const RouteEdit edit(before, *old_route, after, new_route, matcher);
     if (!edit.renumbers_steps()) continue;
     edit.add_moved_references(lines);
     edit.add_moved_rework_routes(lines);

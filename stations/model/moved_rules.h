@@ -5,13 +5,14 @@
 #include <string>
 #include <vector>
 
-#include "stations/model/plant_model.h"
+#include "stations/model/step_matching.h"
 
 namespace cohort::stations {
 
 /// Returns one line per moved rule, such as "route gate: the sampling rule at step 3 now applies to
 /// etch (previously measure)". A rule that follows its step to a new number is not listed.
 /// Requires: both models are valid.
-std::vector<std::string> find_moved_rules(const PlantModel& before, const PlantModel& after);
+std::vector<std::string> find_moved_rules(const PlantModel& before, const PlantModel& after,
+                                          StepMatcher matcher = match_steps);
 
 }  // namespace cohort::stations

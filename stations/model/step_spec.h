@@ -2,6 +2,7 @@
 /// (docs/protocol/manual-jobs.md). These parts of a model need format level 5.
 #pragma once
 
+#include <algorithm>
 #include <cmath>
 #include <cstdint>
 #include <limits>
@@ -52,7 +53,7 @@ struct Measurement {
   }
 };
 
-/// A quantity, and the sample that a person must enter for it at track-out.
+/// A quantity, and the sample that a person must enter or a tool must report for it.
 struct PlannedMeasurement {
   static constexpr std::uint8_t kAllWafers = 0;
   static constexpr std::uint16_t kAnySites = 0;
@@ -62,6 +63,19 @@ struct PlannedMeasurement {
   std::uint8_t wafers = 1;  ///< Minimum number of wafers, limited to the size of the lot.
   std::uint16_t sites = 1;  ///< Number of values per wafer.
   bool operator==(const PlannedMeasurement&) const = default;
+
+  /// Returns true if the step states the sample. A recipe's quantity may leave it to the tool.
+  bool is_stated_by_step() const { return sites != kAnySites; }
+  /// Returns the number of wafers to measure in a lot of this size.
+  std::size_t required_wafers(std::size_t lot_size) const {
+    return wafers == kAllWafers ? lot_size : std::min<std::size_t>(wafers, lot_size);
+  }
+  /// Returns how many wafers the sample lacks. `measured` lists wafers, each with its `sites`.
+  std::size_t count_missing(const auto& measured, std::size_t lot_size) const {
+    const auto complete = static_cast<std::size_t>(std::ranges::count_if(
+        measured, [this](const auto& wafer) { return wafer.sites.size() >= sites; }));
+    return required_wafers(lot_size) - std::min(complete, required_wafers(lot_size));
+  }
 };
 
 /// How a step of a private route differs from the plant file (docs/protocol/private-routes.md).

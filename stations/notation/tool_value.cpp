@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <array>
 #include <charconv>
 
 #include "platform/base/rng.h"
@@ -19,6 +20,16 @@ bool is_signed_format(Format format) {
 
 const Item& unwrap_single(const Item& item) {
   return item.items().size() == 1 ? unwrap_single(item.items().front()) : item;
+}
+
+/// Reads a number. An F4 value counts as its shortest decimal, which is what the tool displays.
+std::optional<double> displayed_real(const Item& item, std::size_t index = 0) {
+  std::optional<double> number = item.real(index);
+  if (!number || item.format() != Format::kF4) return number;
+  std::array<char, 32> text{};
+  const auto written = std::to_chars(text.begin(), text.end(), static_cast<float>(*number));
+  std::from_chars(text.begin(), written.ptr, *number);
+  return number;
 }
 
 void append_scalars(const Item& item, std::vector<ToolValue>& values) {
@@ -44,7 +55,7 @@ std::optional<ToolValue> ToolValue::from_item(const Item& item, std::size_t inde
   }
   if (const auto number = item.unsigned_integer(index)) return *number;
   if (const auto number = item.integer(index)) return *number;
-  if (const auto number = item.real(index)) return fmt::format("{}", *number);
+  if (const auto number = displayed_real(item, index)) return fmt::format("{}", *number);
   return std::nullopt;
 }
 
@@ -74,7 +85,7 @@ std::optional<double> number_in(const Item& item) {
   const Item& value = unwrap_single(item);
   if (value.format() == Format::kBoolean && value.size() > 0) return value.truth() == true ? 1 : 0;
   auto text = value.text();
-  if (!text) return value.real();
+  if (!text) return displayed_real(value);
   constexpr std::string_view kPadding(" \t\r\n\0", 5);
   while (!text->empty() && kPadding.contains(text->back())) text->remove_suffix(1);
   while (!text->empty() && kPadding.contains(text->front())) text->remove_prefix(1);

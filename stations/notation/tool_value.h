@@ -64,5 +64,9 @@ std::string join_values(const std::vector<ToolValue>& values);
 std::uint8_t trailing_number(const std::string& text);
 /// Returns a hash of the item's encoding that is the same on all hosts.
 std::uint64_t digest_item(const secs::Item& item);
+/// Returns the hash by which the host remembers a reported wafer ID.
+inline std::uint64_t digest_wafer_id(const std::string& id) {
+  return digest_item(secs::Item::ascii(id));
+}
 
 }  // namespace cohort::stations

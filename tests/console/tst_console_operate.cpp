@@ -388,6 +388,18 @@ class TstConsoleOperate : public QObject {
     QCOMPARE(terminal.sent("not_done"), "true");
   }
 
+  void stepFarFromItsPlan_needsAnEndTime() {
+    Terminal terminal;
+    terminal.startClock();
+    terminal.lot.missed_plan_ms = 180 * kMinuteMs;
+    terminal.putInProcess();
+    terminal.enter("L");
+    QVERIFY(terminal.hands.says("This step is planned for") && !terminal.hands.canTap("Track out"));
+    terminal.hands.tap("Now");
+    terminal.hands.tap("Track out");
+    QVERIFY(terminal.sent("at").ends_with('Z'));
+  }
+
   void abortedStep_needsAnEndTime() {
     Terminal terminal;
     terminal.startClock();

@@ -25,7 +25,9 @@ cohort_add_library(plant_sim LAYER plant_sim COLD
     CUT clock_faults.cpp dialect_faults.cpp session_faults.cpp evidence_judge.cpp evidence_judge.h
     CUT dialects/dialect.cpp dialects/dialect.h dialects/dialect_requests.cpp dialects/dialect_tool.cpp dialects/dialect_tool.h
         dialects/dialect_tools.cpp dialects/dialect_tools.h dialects/gem_port.cpp dialects/gem_port.h dialects/gem_session.cpp dialects/network.cpp dialects/network.h
-  DEPS sim ${libraries} store stations sensors news_service operators_service secs hsms hsms_adapters stations_config
+    CUT sheets/expected_lot.cpp sheets/expected_lot.h sheets/flows.cpp sheets/flows.h sheets/sheet_line.cpp sheets/sheet_line.h
+        sheets/sheet_operators.cpp
+  DEPS sim ${libraries} plant_sheets store stations sensors news_service operators_service secs hsms hsms_adapters stations_config
   EXTERNAL fmt::fmt nlohmann_json::nlohmann_json)
 cohort_add_executable(cohort-plant-sim LAYER plant_sim COLD SOURCES main.cpp DEPS config plant_sim EXTERNAL CLI11::CLI11)
 
@@ -73,11 +75,12 @@ add_test(NAME plant_sim_tool_access COMMAND cohort-plant-sim run --seed 30000001
 add_test(NAME plant_sim_editions COMMAND cohort-plant-sim run --seed 50000001 --count 12 --keep-going)
 add_test(NAME plant_sim_mixed COMMAND cohort-plant-sim run --seed 50500009 --count 8 --keep-going)
 add_test(NAME plant_sim_one_host COMMAND cohort-plant-sim run --seed 60000009 --count 12 --keep-going)
+add_test(NAME plant_sim_sheets COMMAND cohort-plant-sim run --with sheets --count 150 --keep-going --coverage)
 set(seed_tests one_host mixed editions wafers sessions manual tool_access seeds upgrades batched rules litho dialects charts records)
 list(TRANSFORM seed_tests PREPEND plant_sim_)
 # Seeds from 60,500,001 draw from all features (scenario.h).
 add_test(NAME plant_sim_sample COMMAND cohort-plant-sim run --seed 60500001 --count 8 --keep-going)
-set_tests_properties(${seed_tests} plant_sim_sample PROPERTIES LABELS sim TIMEOUT 1200 PROCESSORS 2)
+set_tests_properties(${seed_tests} plant_sim_sample plant_sim_sheets PROPERTIES LABELS sim TIMEOUT 1200 PROCESSORS 2)
 cohort_move_to_second_tier(plant-seeds ${seed_tests})
 
 # A mutant's seed, scenario or unit test must pass without the mutant, and fail with it.

@@ -60,9 +60,9 @@ bool Faults::set_clocks_ahead(Random& random) {
   later(seconds(2), [=, this] {
     const auto before = due_dates(cluster_.state());
     context_.clock_error = error;
-    judge_.on_clock_jump();
+    judge_.end_expired_shelves();
     later(length, [=, this] {
-      judge_.on_clock_jump();
+      judge_.end_expired_shelves();
       if (restarts) restart_with_clock_error({});
       context_.clock_error = {};
       expect_lost_period(services::catalog::loss::kClock, {});

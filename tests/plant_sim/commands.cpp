@@ -76,9 +76,11 @@ class CommandGenerator {
     command.lot = lot([](const Lot&) { return true; }).id;
     command.text = rarely() ? reason() : new_name("comment ");
   }
-  /// Generates only a command that must be refused. Responder resumes a paused plant.
+  /// Generates only a command that must be refused. The sheet lines send the others.
+  static void fill(dispatch::UpdateRoutes& command) { command = {}; }
   void fill(dispatch::CloseLostPeriod& command) { command = {1'000, reason()}; }
   void fill(dispatch::ConfirmClock& command) { command = {reason()}; }
+  /// Generates only a command that must be refused. Responder resumes a paused plant.
   void fill(dispatch::ResumePlant& command) { command = {"<no such tool>", reason()}; }
   void fill(dispatch::CancelLot& command) {
     command = {resting_lot().id, reason()};

@@ -132,7 +132,7 @@ void Judge::on_alarms(const services::alarms::Alarms& alarms, Duration asked_at)
     expected_alarms_.erase(row.alarm);
     if (row.alarm == "plant.restored") lost_jobs_.clear();
     const auto shelved = shelved_.find(row.alarm);
-    if (shelved == shelved_.end() || asked_at < shelved->second + seconds(1)) continue;
+    if (shelved == shelved_.end() || asked_at < shelved->second.since + seconds(1)) continue;
     if (row.active && !row.shelved_until)
       context_.fail("alarm", "{} is no longer shelved", row.alarm);
   }

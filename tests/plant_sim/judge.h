@@ -47,9 +47,15 @@ class Judge {
   void expect_file_alarm();
   /// Registers a job that a restore has removed from the book, and that must raise an alarm.
   void expect_restore_alarm(const PhysicalJob& job) { lost_jobs_.push_back(&job); }
-  void on_shelved(const std::string& alarm) { shelved_[alarm] = context_.now(); }
-  /// A shelf lasts until a wall time, so a clock that jumps ahead ends it.
-  void on_clock_jump() { shelved_.clear(); }
+  void on_shelved(const std::string& alarm, WallTime until) {
+    shelved_[alarm] = {context_.now(), until};
+    end_expired_shelves();
+  }
+  /// Call this when the clock has jumped, because it may be set back again.
+  void end_expired_shelves() {
+    std::erase_if(shelved_,
+                  [this](const auto& each) { return each.second.until <= context_.wall_now(); });
+  }
   void on_unshelve(const std::string& alarm) { shelved_.erase(alarm); }
   void on_alarms(const services::alarms::Alarms& alarms, Duration asked_at);
 
@@ -104,8 +110,12 @@ class Judge {
   stations::PlantModel model_at_file_edit_;
   Duration file_alarm_due_at_{0};
   std::uint64_t life_ = 1;
-  Duration restarted_at_{0};                 ///< Time of the last total restart.
-  std::map<std::string, Duration> shelved_;  ///< Time at which each alarm was shelved.
+  Duration restarted_at_{0};  ///< Time of the last total restart.
+  struct Shelf {
+    Duration since;
+    WallTime until;
+  };
+  std::map<std::string, Shelf> shelved_;
   /// Time at which each entry of stocker_differences() first appeared.
   std::map<std::string, Duration> differing_since_;
 };

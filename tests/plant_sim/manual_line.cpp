@@ -90,9 +90,10 @@ std::vector<Reading> measure(std::uint64_t seed, const services::dispatch::Lot& 
 std::map<std::string, std::string> batches_for(const services::dispatch::Book& book,
                                                const services::dispatch::Lot& lot) {
   std::map<std::string, std::string> batches;
-  // A batch of lots shares one bottle, so the ID must not depend on the lot or its step.
+  // A batch of lots shares one bottle, so the ID must not depend on the lot or its step. Nor may it
+  // depend on the recipe, which an edit can replace between the scan and the start.
   for (const std::string& material : book.route_of(lot).spec_at(lot.step).materials)
-    batches[material] = fmt::format("{}-{}", material, book.route_of(lot).steps[lot.step - 1U] % 3);
+    batches[material] = fmt::format("{}-{}", material, book.recipe_of(lot).family % 3);
   return batches;
 }
 

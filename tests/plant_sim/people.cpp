@@ -22,6 +22,16 @@ bool has_lists(const dispatch::Command& command) {
          std::holds_alternative<dispatch::ImportLots>(command);
 }
 
+/// Returns the command with the same effect that the two-person rule demands instead, if any.
+dispatch::Command with_approval(const dispatch::Book& book, const dispatch::Command& command) {
+  const auto* const release = std::get_if<dispatch::ReleaseHold>(&command);
+  const dispatch::Lot* const lot = release == nullptr ? nullptr : book.lot(release->lot);
+  if (lot == nullptr || release->hold == 0 || release->hold != lot->unresolved.hold ||
+      !book.rules().has(strict::kNoSideDoors))
+    return command;
+  return dispatch::ResolveLot{lot->id, true, release->reason};
+}
+
 }  // namespace
 
 std::vector<std::string> People::event_names() {
@@ -197,8 +207,10 @@ bool People::send(GeneratedCommand generated, Random random) {
   context_.trace("command {}{}: {} {}", id, request ? " (MES)" : "", format_command(command),
                  generated.edit);
   if (!request) {
-    auto answer =
-        scheduling::command(*program->process, command, engineer().seeing(generated.seen));
+    const bool needs_two = context_.scenario.has("two-person") && generated.seen.empty();
+    auto answer = scheduling::command(*program->process,
+                                      needs_two ? with_approval(cluster_.book(), command) : command,
+                                      engineer().seeing(generated.seen));
     program->scheduler.spawn(when_done(std::move(answer), on_answer));
   } else if (random.chance(0.6)) {
     send_to_mes(*request, random, on_answer);
@@ -251,7 +263,8 @@ void People::change_alarm(const std::string& change, Random random) {
       [=, this](const Result<wire::Message>& answer) {
         context_.trace("{} {}: {}", change, alarm, answer ? "confirmed" : answer.error().text);
         if (answer) context_.count("command " + change);
-        if (answer && change == "shelve" && !unshelved_.contains(alarm)) judge_.on_shelved(alarm);
+        if (answer && change == "shelve" && !unshelved_.contains(alarm))
+          judge_.on_shelved(alarm, request.until);
       }));
 }
 

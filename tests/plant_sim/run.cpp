@@ -12,6 +12,7 @@
 #include "tests/plant_sim/record_judge.h"
 #include "tests/plant_sim/responder.h"
 #include "tests/plant_sim/scripts.h"
+#include "tests/plant_sim/sheets/sheet_line.h"
 #include "tests/plant_sim/tool_operators.h"
 #include "tests/plant_sim/trace_judge.h"
 
@@ -359,11 +360,15 @@ std::vector<std::string> pilot_line_counts(std::uint64_t first_seed, bool is_ful
 
 RunResult run_scenario(const Scenario& scenario, const RunOptions& options) {
   instrument::active_mutant() = options.mutant;
+  if (scenario.has("sheets")) return sheets::SheetLine(scenario, options).run();
   return Run(scenario, options).execute();
 }
 
-std::vector<std::string> required_counts(std::uint64_t first_seed, std::uint64_t seed_count) {
-  constexpr std::uint64_t kMinFullCampaignSeeds = 150;
+namespace {
+
+constexpr std::uint64_t kMinFullCampaignSeeds = 150;
+
+std::vector<std::string> whole_plant_counts(std::uint64_t first_seed, std::uint64_t seed_count) {
   const bool has_dialects = first_seed >= kFirstDialectSeed;
   const bool is_full = !has_dialects || seed_count >= kMinFullCampaignSeeds;
   std::vector<std::string> names;
@@ -428,6 +433,18 @@ std::vector<std::string> required_counts(std::uint64_t first_seed, std::uint64_t
   }
   for (const std::string& name : edit_names()) names.push_back("edit " + name);
   for (const auto name : stations::kPolicyNames) names.push_back(fmt::format("policy {}", name));
+  return names;
+}
+
+}  // namespace
+
+std::vector<std::string> required_counts(std::uint64_t first_seed, std::uint64_t seed_count) {
+  if (first_seed < kFirstSheetSeed) return whole_plant_counts(first_seed, seed_count);
+  std::vector<std::string> names = sheets::SheetLine::required_counts();
+  // Every other seed is a whole plant.
+  if (seed_count >= 2 * kMinFullCampaignSeeds)
+    std::ranges::copy(whole_plant_counts(kFirstSheetSeed - 1, seed_count),
+                      std::back_inserter(names));
   return names;
 }
 

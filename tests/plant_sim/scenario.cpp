@@ -165,10 +165,23 @@ void add_one_host_and_clocks(Random random, int length_ms, Scenario& scenario) {
   }
 }
 
+Scenario generate_sheet_scenario(std::uint64_t seed) {
+  Random random(seed, "sheets");
+  Scenario scenario{.seed = seed, .hosts = 1, .features = {"sheets"}, .events = {}};
+  if (random.chance(0.75)) scenario.features.emplace("edition");
+  for (int count = random.between(100, 300); count > 0; --count) {
+    const std::string_view name = random.chance(0.6) ? "sheet-work" : random.pick(kSheetEvents);
+    scenario.events.push_back({millis(std::ssize(scenario.events)), std::string(name),
+                               random.between<std::uint64_t>(0, 999'999)});
+  }
+  return scenario;
+}
+
 std::vector<std::string> event_names() {
   std::vector<std::string> names = People::event_names();
   std::ranges::copy(Scripts::names(), std::back_inserter(names));
   std::ranges::copy(Faults::names(), std::back_inserter(names));
+  names.insert(names.end(), kSheetEvents.begin(), kSheetEvents.end());
   std::ranges::copy(ToolOperators::mistake_names(), std::back_inserter(names));
   return names;
 }
@@ -212,9 +225,10 @@ void sort_events(std::vector<Event>& events) {
 const std::vector<std::string>& feature_names() {
   static const std::vector<std::string> kNames = [] {
     std::vector<std::string> names(kBasicFeatures.begin(), kBasicFeatures.end());
-    names.insert(names.end(), {"dialects", "charts", "records", "start-options", "many-stations",
-                               "batched-updates", "litho", "two-person", "manual-tools",
-                               "manual-transport", "wafer-faults", "edition", "release3-file"});
+    names.insert(names.end(),
+                 {"dialects", "charts", "records", "start-options", "many-stations",
+                  "batched-updates", "litho", "two-person", "manual-tools", "manual-transport",
+                  "wafer-faults", "edition", "release3-file", "sheets"});
     names.insert(names.end(), kRuleFeatures.begin(), kRuleFeatures.end());
     return names;
   }();
@@ -237,6 +251,7 @@ std::uint32_t Scenario::level_before_upgrade() const {
 }
 
 Scenario generate_scenario(std::uint64_t seed) {
+  if (seed >= kFirstSheetSeed && seed % 2 == 0) return generate_sheet_scenario(seed);
   Random random(seed, "scenario");
   Scenario scenario;
   scenario.seed = seed;
@@ -277,6 +292,8 @@ Scenario generate_scenario(std::uint64_t seed) {
     add_pilot_line({seed, "pilot line"}, length_ms, scenario);
   if (seed >= kFirstToolAccessSeed) add_tool_access({seed, "tool access"}, length_ms, scenario);
   if (seed >= kFirstOneHostSeed) add_one_host_and_clocks({seed, "one host"}, length_ms, scenario);
+  if (seed >= kFirstOneHostSeed)
+    add_events({seed, "route edits"}, {"update-routes"}, 2, length_ms, scenario);
   sort_events(scenario.events);
   return scenario;
 }
@@ -288,7 +305,8 @@ std::vector<std::string> ingredient_names() {
 }
 
 std::uint64_t first_seed_with(const std::string& ingredient) {
-  if (contains(kClockEvents, ingredient)) return kFirstOneHostSeed;
+  if (ingredient == "sheets" || contains(kSheetEvents, ingredient)) return kFirstSheetSeed;
+  if (contains(kClockEvents, ingredient) || ingredient == "update-routes") return kFirstOneHostSeed;
   if (contains(kToolAccessEvents, ingredient)) return kFirstToolAccessSeed;
   if (ingredient == "wafer-faults") return kFirstWaferFaultSeed;
   if (contains(kPilotLineEvents, ingredient) || ingredient.starts_with("manual-") ||

@@ -55,6 +55,12 @@ inline constexpr std::uint64_t kFirstOneHostSeed = 60'000'001;
 inline constexpr auto kClockEvents = std::to_array<std::string_view>(
     {"clock-ahead", "dead-battery", "confirm-clock", "close-period"});
 
+/// From this seed on, the even seeds have the feature `sheets`, and only kSheetEvents.
+inline constexpr std::uint64_t kFirstSheetSeed = 70'000'001;
+inline constexpr auto kSheetEvents =
+    std::to_array<std::string_view>({"sheet-start", "sheet-edit", "sheet-update", "sheet-qualify",
+                                     "sheet-night", "sheet-paper", "sheet-work"});
+
 /// A command or a fault. `choice` seeds the selection of its target and values from the plant's
 /// state, so an event remains valid when other events are removed.
 struct Event {

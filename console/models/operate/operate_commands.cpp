@@ -89,8 +89,14 @@ void OperateSession::trackOut() {
   const auto& [lot, entries] = trackOuts_.constLast();
   const StepEnd end = stepEnd(lots_.front());
   const QString text = tr("Tracked out %1 from %2").arg(lot, stepName(entries.position));
-  if (!end.utcMs) return send(entries.draft(lot, end), {}, tr("%1.").arg(text));
-  send(entries.draft(lot, end), tr("End time entered on the Operate screen"),
+  CommandDraft draft = entries.draft(lot, end);
+  if (lots_.front().track_out_resolves) draft.arguments["resolve"] = catalog::kTrue;
+  if (!end.utcMs) {
+    const bool needsReason = lots_.front().track_out_resolves && !lots_.front().ended_ms;
+    return send(std::move(draft), needsReason ? tr("Confirmed on the Operate screen") : QString(),
+                tr("%1.").arg(text));
+  }
+  send(std::move(draft), tr("End time entered on the Operate screen"),
        tr("%1, as of %2.").arg(text, formatTime(plantAtUtc(*state_, *end.utcMs))));
 }
 

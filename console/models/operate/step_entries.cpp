@@ -106,10 +106,16 @@ StepEnd TrackOutEntries::end(const PlantState& state, const scheduling::LotStep&
   if (!hasDates(state)) return {};
   const QString typed = typedTime.trimmed();
   if (typed.isEmpty() && !minutesAgo) {
+    if (lot.missed_plan_ms) {
+      return {.problem = tr("This step is planned for %1, and was tracked in at %2. If it is "
+                            "complete, tap when it ended.")
+                             .arg(ageText(*lot.missed_plan_ms),
+                                  planTimeText(state, lot.started_ms, zone))};
+    }
     // After an abort, the plant does not know when the step ended.
     return {.problem = lot.job || lot.ended_ms ? QString() : tr("Tap when the step ended.")};
   }
-  if (minutesAgo == 0 && lot.job && !lot.ended_ms) return {};
+  if (minutesAgo == 0 && lot.job && !lot.ended_ms && !lot.missed_plan_ms) return {};
   qint64 endMs = nowMs - minutesAgo.value_or(0) * kMinuteMs;
   if (!typed.isEmpty()) {
     const std::optional<qint64> ns = momentFrom(typed, nowMs * kNsPerMs, zone);

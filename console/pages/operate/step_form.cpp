@@ -302,7 +302,8 @@ void StepForm::addEndTimeRow(const scheduling::LotStep& lot) {
     const std::optional<int> minutes = choice.second;
     const auto isChosen = [this, minutes, isRunning] {
       const TrackOutEntries& entries = trackOut();
-      const bool isDefault = isRunning && minutes == 0 && !entries.minutesAgo;
+      const bool isDefault = isRunning && minutes == 0 && !entries.minutesAgo &&
+                             !session_->lots().front().missed_plan_ms;
       return entries.typedTime.isEmpty() && (isDefault || entries.minutesAgo == minutes);
     };
     const auto choose = [this, minutes] {

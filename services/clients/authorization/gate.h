@@ -26,6 +26,9 @@ wire::Message passed_on(const wire::Message& change, ProcessId series, std::uint
 /// Flag that operators sets in a logged-in user's command for scheduling, whose state decides
 /// whether the command needs an engineer. Absent if the plant has no users.
 inline constexpr const char* kEngineerField = "is_engineer";
+/// Flag that operators sets likewise, with feature::kPastRestrictions, if the plant has the
+/// two-person rule.
+inline constexpr const char* kTwoPersonField = "two_person";
 
 /// Returns the reply {ok: false, error, cause} to a refused command.
 wire::Message refusal(const Error& error);

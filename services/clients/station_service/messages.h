@@ -36,6 +36,13 @@ struct OrderResult {
       io("lot", x.lot), io("slot", x.slot), io("degrees", x.degrees);
     }
   };
+  /// An entry of stations::JobStatus::stray_wafers.
+  struct StrayWafer {
+    std::string lot;
+    std::int64_t digest = 0;
+    bool operator==(const StrayWafer&) const = default;
+    static void fields(auto& io, auto& x) { io("lot", x.lot), io("digest", x.digest); }
+  };
   /// One of "completed", "refused" (not started), "aborted" (ended early) and "unknown".
   std::string outcome;
   std::string reason;             ///< Reason for the outcome; empty if the job completed.
@@ -56,6 +63,7 @@ struct OrderResult {
   /// Observed job duration, used if the station reports no timestamps.
   std::optional<std::int64_t> observed_ns;
   bool start_unseen = false;  ///< True if `observed_ns` omits the time before a failover.
+  std::vector<StrayWafer> stray_wafers = {};
 
   static void fields(auto& io, auto& x) {
     io("outcome", x.outcome);
@@ -71,6 +79,7 @@ struct OrderResult {
     io("done_before", x.done_before), io.unless_default("hold", x.hold);
     io("position", x.position), io.unless_default("end_unseen", x.end_unseen);
     io("observed_ns", x.observed_ns), io.unless_default("start_unseen", x.start_unseen);
+    io.unless_default("stray_wafers", x.stray_wafers);
   }
 };
 

@@ -87,6 +87,12 @@ Result<std::vector<stations::LotCarrier>> carriers_of(const wire::Message& messa
     const std::int64_t port = std::clamp<std::int64_t>(lot.integer("port"), 0, UINT8_MAX);
     carriers.push_back(
         {lot.text("carrier"), static_cast<std::uint32_t>(slots), static_cast<std::uint8_t>(port)});
+    for (const wire::Message& wafer : lot.list("wafers")) {
+      const std::int64_t slot = wafer.integer("slot");
+      if (slot < 1 || slot > std::popcount(stations::kFullCarrier) || !is_name(wafer.text("id")))
+        return std::unexpected(wrong("wafers", "slots with " + names_text()).error());
+      carriers.back().wafer_ids[static_cast<std::uint8_t>(slot)] = wafer.text("id");
+    }
   }
   return carriers;
 }
@@ -245,6 +251,10 @@ wire::Message to_message(const Order& order) {
     lots[i].set("carrier", order.carriers[i].id);
     lots[i].set("slots", std::int64_t{order.carriers[i].wafers});
     if (order.carriers[i].port != 0) lots[i].set("port", int{order.carriers[i].port});
+    wire::Message::List wafers;
+    for (const auto& [slot, id] : order.carriers[i].wafer_ids)
+      wafers.emplace_back().set("slot", int{slot}).set("id", id);
+    if (!wafers.empty()) lots[i].set("wafers", std::move(wafers));
   }
   message.set("lots", std::move(lots));
   return message;

@@ -9,6 +9,7 @@
 #include "platform/base/feature_table.h"
 #include "platform/base/text.h"
 #include "services/plant_book/rules/derived_rules.h"
+#include "services/plant_book/rules/records.h"
 #include "services/plant_book/state/pm_schedule.h"
 #include "stations/model/moved_rules.h"
 
@@ -24,7 +25,7 @@ std::vector<std::string> lifted_lot_restrictions(const Book& book,
                                                  const RouteAssignment& versions) {
   std::map<std::string, std::vector<std::string>> lots_by_restriction;
   for (const auto& [id, version] : versions.by_lot) {
-    if (version != 0) continue;  // The lot keeps its route version, and with it its rules.
+    if (version != 0 && !book.rules().has(feature::kOperationIdentity)) continue;
     const Lot& lot = book.active.at(id);
     for (std::string& text : lifted_restrictions(book, lot, versions.route_of(model, lot))) {
       lots_by_restriction[std::move(text)].push_back(id);
@@ -53,13 +54,24 @@ void append_lifted(std::string& text, const std::vector<std::string>& lines) {
 }  // namespace
 
 std::string describe_lifted(const Book& book, const stations::PlantModel& model,
-                            const RouteAssignment& versions) {
+                            const RouteAssignment& versions, bool is_strict) {
   std::string text;
-  append_lifted(text, stations::find_moved_rules(book.model, model));
+  const auto matcher = is_strict ? stations::match_steps : stations::level5::match_steps;
+  append_lifted(text, stations::find_moved_rules(book.model, model, matcher));
   if (!book.rules().has(feature::kChangeControl)) return text;
   append_lifted(text, lifted_lot_restrictions(book, model, versions));
   append_lifted(text, lifted_pm_restrictions(book, model));
   return text;
+}
+
+void record_lifted(Book& book, const stations::PlantModel& model, const RouteAssignment& versions) {
+  if (!book.rules().has(feature::kOperationIdentity)) return;
+  for (auto& [id, lot] : book.active) {
+    for (const std::string& text : lifted_restrictions(book, lot, versions.route_of(model, lot))) {
+      add_note(book, lot, NoteKind::kWaiver,
+               {text + " is removed", "plant apply --lift-restrictions"});
+    }
+  }
 }
 
 }  // namespace cohort::services::dispatch

@@ -4,7 +4,6 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <numeric>
 #include <optional>
 #include <utility>
 
@@ -156,21 +155,21 @@ std::string format_restrictions(const Book& book, const Lot& lot) {
 }
 
 std::vector<std::string> lifted_restrictions(const Book& book, const Lot& lot, const Route& route) {
-  std::vector<std::uint16_t> same(stations::step_out(route) + std::size_t{1});
-  std::iota(same.begin(), same.end(), std::uint16_t{0});
-  return lifted_restrictions(book, lot, route, lot, same);
+  return lifted_restrictions(book, lot, route, lot, stations::same_steps(route));
 }
 
 std::vector<std::string> lifted_restrictions(const Book& book, const Lot& lot, const Route& route,
                                              const Lot& moved,
-                                             const std::vector<std::uint16_t>& matches) {
+                                             const std::vector<std::uint16_t>& matches,
+                                             bool may_leave_zones) {
   std::vector<std::string> lifted;
   if (!book.rules().has(feature::kDerivedRules)) return lifted;
   const DerivedRules after = derive_rules(route, moved, book.now_ms);
   for (const QueueTimer& timer : lot.timers) {
     const std::uint16_t from = matches[timer.from_step];
     const std::uint16_t to = matches[timer.to_step];
-    const bool leaves_zone = from >= moved.step || (to != 0 && to < moved.step);
+    const bool leaves_zone =
+        may_leave_zones && (from >= moved.step || (to != 0 && to < moved.step));
     const bool is_kept = std::ranges::any_of(after.timers, [from, to](const QueueTimer& kept) {
       return kept.from_step == from && kept.to_step == to;
     });

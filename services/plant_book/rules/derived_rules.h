@@ -41,9 +41,11 @@ std::string format_restrictions(const Book& book, const Lot& lot);
 std::vector<std::string> lifted_restrictions(const Book& book, const Lot& lot,
                                              const stations::Route& route);
 /// The same for a lot that continues as `moved` on another route version. `matches` maps its steps
-/// (stations::match_steps()).
+/// (stations::match_steps()). With `may_leave_zones`, a timer is not listed if the lot goes back
+/// before its zone, or on behind it.
 std::vector<std::string> lifted_restrictions(const Book& book, const Lot& lot,
                                              const stations::Route& route, const Lot& moved,
-                                             const std::vector<std::uint16_t>& matches);
+                                             const std::vector<std::uint16_t>& matches,
+                                             bool may_leave_zones = true);
 
 }  // namespace cohort::services::dispatch

@@ -5,6 +5,7 @@
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "services/plant_book/rules/derived_rules.h"
+#include "services/plant_book/rules/late_entries.h"
 #include "services/plant_book/rules/level4_copied_rules.h"
 #include "services/plant_book/rules/lots.h"
 #include "services/plant_book/rules/records.h"
@@ -86,9 +87,27 @@ const std::string* dedicated_tool(const Lot& lot, std::uint16_t step) {
   return &found->second;
 }
 
+bool is_qualified(const Book& book, const BookStation& tool, const Lot& lot, std::uint16_t step) {
+  const stations::Route& route = book.route_of(lot);
+  const stations::Recipe& recipe = book.model.recipe_at(route, step);
+  if (!is_qualified(tool, recipe)) return false;
+  if (lot.route == 0 || tool.qualifications.empty()) return true;
+  const stations::StepMatches& matches = book.earlier_routes.at(lot.route).matches;
+  if (matches.empty() || matches[step] != 0) return true;
+  // A step without a match could be any operation that does the same.
+  const stations::Route& current = book.model.route_of(book.product_of(lot));
+  return std::ranges::none_of(current.step_specs, [&](const auto& entry) {
+    const stations::Recipe& other = book.model.recipe_at(current, entry.first);
+    return !entry.second.instructions.empty() && other.family == recipe.family &&
+           entry.second.instructions == route.spec_at(step).instructions &&
+           stations::has_generated_recipe(book.model, current, entry.first) &&
+           !is_qualified(tool, other);
+  });
+}
+
 bool may_visit(const Book& book, const BookStation& tool, const Lot& lot, std::uint16_t step) {
   const stations::Recipe& recipe = book.model.recipe_at(book.route_of(lot), step);
-  if (!is_qualified(tool, recipe) || excludes_variant(book, tool, lot, step)) return false;
+  if (!is_qualified(book, tool, lot, step) || excludes_variant(book, tool, lot, step)) return false;
   if (const std::string* const required = dedicated_tool(lot, step)) return *required == tool.name;
   return !book.product_of(lot).is_test_wafers || admits_test_wafers(book, tool, lot, recipe);
 }
@@ -125,6 +144,13 @@ Result<void> carry_out(Change& change, const QualifyTool& qualify) {
     BookStation& station = book.stations.edit(index);
     if (station.name != qualify.station) continue;
     change.queues.candidates().mark_family_of(index);
+    if (!is_qualified(station, *recipe) && keeps_past_restrictions(book, station)) {
+      const auto old = station.qualifications.find(recipe->name);
+      remember(
+          station.past_restrictions,
+          {old == station.qualifications.end() ? 0 : old->second.since_ms, book.now_ms,
+           fmt::format("{} was not qualified for {}", station.name, recipe->name), recipe->name});
+    }
     if (restores_model) {
       station.qualifications.erase(recipe->name);
     } else {

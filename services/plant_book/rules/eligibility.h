@@ -10,6 +10,8 @@ namespace cohort::services::dispatch {
 
 /// Requires: the tool belongs to the recipe's family.
 bool is_qualified(const BookStation& tool, const stations::Recipe& recipe);
+/// The same for a step of a lot, which may have lost its operation in a route edit.
+bool is_qualified(const Book& book, const BookStation& tool, const Lot& lot, std::uint16_t step);
 /// Returns true if the step is a variant and the tool is connected, so that it would run the recipe
 /// unchanged.
 bool excludes_variant(const Book& book, const BookStation& tool, const Lot& lot,

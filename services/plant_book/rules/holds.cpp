@@ -10,6 +10,7 @@
 #include "platform/base/text.h"
 #include "services/plant_book/rules/chart_checks.h"
 #include "services/plant_book/rules/derived_rules.h"
+#include "services/plant_book/rules/late_entries.h"
 #include "services/plant_book/rules/load_ports.h"
 #include "services/plant_book/rules/lot_flow.h"
 #include "services/plant_book/rules/lots.h"
@@ -154,6 +155,17 @@ Result<void> check_release(Change& change, const Lot& lot, const Hold& hold,
   if (!review && book.model.reviews_quality_holds) return review;
   warn_about_edition(change, strict::kQualityHoldReview, review);
   return reason.empty() ? Result<void>() : check_reason(book, reason);
+}
+
+Result<void> check_end_of_holds(Change& change, const Lot& lot, const std::string& reason,
+                                std::optional<HoldKind> kind) {
+  if (!change.book.model.reviews_quality_holds) return {};
+  for (const Hold& hold : lot.holds) {
+    if (kind && hold_cause(hold).kind != *kind) continue;
+    if (Result<void> review = check_review(change.book, lot, hold, reason); !review)
+      return enforce(change, strict::kNoSideDoors, std::move(review));
+  }
+  return {};
 }
 
 void finish_at_exit(Change& change, Lot& lot) {
@@ -342,6 +354,11 @@ Result<void> carry_out(Change& change, const ReleaseHold& release) {
                                         list_of_holds(book, lot));
   }
   if (auto allowed = check_release(change, lot, *hold, release.reason); !allowed) return allowed;
+  if (number == lot.unresolved.hold) {
+    auto allowed = check_needs_no_approval(change, lot, "use cohort lots resolve --done");
+    if (!allowed) return allowed;
+  }
+  remember_hold(book, lot, *hold);
   record_release(book, lot, *hold, release.reason);
   lot.holds.erase(hold);
   on_hold_released(book, lot, number);

@@ -21,6 +21,9 @@ bool add_hold_once(const Book& book, Lot& lot, const HoldCause& cause, const std
 /// Checks the reason for a release, and enforces PlantModel::reviews_quality_holds.
 Result<void> check_release(Change& change, const Lot& lot, const Hold& hold,
                            const std::string& reason);
+/// Checks that the user may end the lot's quality holds, of one kind or of all, by another command.
+Result<void> check_end_of_holds(Change& change, const Lot& lot, const std::string& reason,
+                                std::optional<HoldKind> kind = {});
 /// Queues a lot for its new step, or for the transfer to that step. A held lot stays held while any
 /// of its holds is in effect. Requires: the lot has no order.
 void queue_for_next_step(const Book& book, Lot& lot);

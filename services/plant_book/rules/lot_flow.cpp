@@ -17,6 +17,7 @@
 #include "services/plant_book/rules/recovery.h"
 #include "services/plant_book/rules/rework.h"
 #include "services/plant_book/rules/routes.h"
+#include "services/plant_book/rules/strict_rules.h"
 #include "services/plant_book/state/wafer_groups.h"
 #include "stations/model/lot_draws.h"
 
@@ -128,7 +129,15 @@ void leave_step(Book& book, Lot& lot) {
 /// Adds the step that the lot has just run to the past of its wafers.
 void record_run(const Book& book, Lot& lot, PlantTime completed_ms) {
   const stations::Route& route = book.route_of(lot);
+  std::uint16_t original = 0;
+  if (lot.route != 0) {
+    const auto& copies = book.earlier_routes.at(lot.route).copies;
+    if (const auto copy = copies.find(lot.step); copy != copies.end())
+      original = copy->second.original;
+  }
   for (WaferGroup& group : lot.groups) {
+    if (original != 0)
+      record_visit(group.past, {original, completed_ms, lot.history.back().station});
     record_visit(group.past, {lot.step, completed_ms, lot.history.back().station});
     // Waits count from now, because a tool's report gives only the earliest possible track-out.
     group.past.idle_since_ms = book.now_ms;
@@ -233,7 +242,11 @@ Result<void> carry_out(Change& change, const SkipStep& skip) {
     return refused(cause::kStepInvalid, "cannot skip step {} of lot {}: its next step is {}",
                    skip.step, lot.id, lot.step);
   }
-  if (lot.question.order != 0) close_question(book, lot);
+  if (lot.question.order != 0) {
+    auto allowed = check_needs_no_approval(change, lot, "first run cohort lots resolve --not-done");
+    if (!allowed) return allowed;
+    close_question(book, lot);
+  }
   const stations::Route& route = book.route_of(lot);
   if (const std::uint16_t inspection = route.rework_origin(lot.step);
       inspection != 0 && book.rules().has(feature::kDerivedRules)) {

@@ -8,10 +8,12 @@
 #include "platform/base/assert.h"
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
+#include "services/plant_book/rules/holds.h"
 #include "services/plant_book/rules/level4_copied_rules.h"
 #include "services/plant_book/rules/load_ports.h"
 #include "services/plant_book/rules/lot_flow.h"
 #include "services/plant_book/rules/lot_ids.h"
+#include "services/plant_book/rules/queue_time.h"
 #include "services/plant_book/rules/recovery.h"
 #include "services/plant_book/rules/release_plan.h"
 #include "services/plant_book/rules/rules.h"
@@ -81,6 +83,7 @@ Result<void> carry_out(Change& change, const ReleaseLots& release) {
     book.active.at(name).priority = release.priority;
     set_ids(book, book.active.at(name), *ids);
     if (release.due_ms != 0) book.active.at(name).due_ms = release.due_ms;
+    start_open_zones(change, book.active.at(name));
   }
   return {};
 }
@@ -110,6 +113,7 @@ Result<void> carry_out(Change& change, const CancelLot& cancel) {
                    (*lot)->step, cancel.lot, cancel.lot);
   }
   if (auto verified = check_verified(book, **lot); !verified) return verified;
+  if (auto allowed = check_end_of_holds(change, **lot, cancel.reason); !allowed) return allowed;
   end_lot(book, **lot, LotEvent::kCancel, cancel.reason);
   return {};
 }
@@ -267,6 +271,7 @@ void retire(Book& book, const std::string& id) {
   // Clear the reference so that a closed lot does not prevent deletion of its route version.
   node.mapped().route = 0;
   node.mapped().groups = {};
+  node.mapped().past_holds = {};
   book.manual.open_steps.erase(id);
   book.manual.undo_points.erase(id);
   book.past.insert(std::move(node));

@@ -7,6 +7,7 @@
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "services/plant_book/rules/change.h"
+#include "services/plant_book/rules/late_entries.h"
 #include "services/plant_book/state/book_time.h"
 #include "services/plant_book/types/limits.h"
 
@@ -224,6 +225,15 @@ Result<void> carry_out(Change& change, const DecideReticle& decide) {
   if (user != nullptr && locks_materials_in_use(book)) {
     return refused(cause::kMaterialInUse, "reticle {} is in use at {} by order {}", reticle->name,
                    user->station, user->id);
+  }
+  if (reticle->state == ReticleState::kQuarantined && decide.is_fit) {
+    // The book does not know when the quarantine began.
+    for (std::size_t family = 0; family < book.model.families.size(); ++family) {
+      remember_restriction(
+          book, family,
+          {0, book.now_ms, fmt::format("reticle {} may have been in quarantine", reticle->name),
+           reticle->name});
+    }
   }
   // A reticle in use stays at its scanner until the order ends.
   const ReticleState fit = user == nullptr ? ReticleState::kStored : ReticleState::kOnStation;

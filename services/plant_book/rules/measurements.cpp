@@ -111,6 +111,18 @@ class ValueCollector {
     }
   }
 
+  /// Counts the wafers that lack sites, or are absent from a sample that the step states.
+  void check_samples() {
+    for (std::size_t index = 0; index < plan_.size(); ++index) {
+      QuantityValues& each = quantities_[index];
+      const std::size_t missing = plan_[index].count_missing(each.wafers, lot_.wafers.size());
+      if (missing == 0 || !plan_[index].is_stated_by_step()) continue;
+      each.missing = std::max(each.missing, static_cast<std::uint32_t>(missing));
+      advice_ = fmt::format("the step asks for {} on {} wafers with {} sites each", each.name,
+                            plan_[index].required_wafers(lot_.wafers.size()), plan_[index].sites);
+    }
+  }
+
   /// Returns the reason for an out-of-spec hold, or an empty string.
   std::string limits_reason() const {
     std::vector<std::string> parts;
@@ -153,8 +165,9 @@ class ValueCollector {
         "measurements missing at step {}: {}; check the results at the tool, or measure again with "
         "cohort lots rework; {}",
         lot_.step, join_quantities(std::move(parts), ", "),
-        is_partial ? "if the tool measures only a sample, set 'wafers' in the recipe's measures"
-                   : "check that the tool's profile reports every quantity of the recipe");
+        !advice_.empty() ? advice_.c_str()
+        : is_partial ? "if the tool measures only a sample, set 'wafers' in the recipe's measures"
+                     : "check that the tool's profile reports every quantity of the recipe");
   }
 
   std::vector<QuantityValues> take_quantities() { return std::move(quantities_); }
@@ -223,6 +236,7 @@ class ValueCollector {
   std::vector<Outliers> outliers_;          ///< One for each planned quantity.
   std::size_t value_count_ = 0;
   bool is_truncated_ = false;
+  std::string advice_;  ///< Describes an incomplete sample.
 };
 
 /// Sets the record's mean and wafer means from its first quantity.
@@ -281,6 +295,8 @@ void record_measurements(const Book& book, Lot& lot, const OrderDone& done) {
     collector.add(convert_means(lot, done));
   } else {
     collector.add(done.results);
+    if (book.rules().has(strict::kCompleteSamples) && !COHORT_MUTANT("missing_sites_pass"))
+      collector.check_samples();
   }
   const std::string outside = collector.limits_reason();
   const std::string missing = collector.missing_reason();

@@ -13,6 +13,7 @@
 #include "services/plant_book/rules/manual_transport.h"
 #include "services/plant_book/rules/materials.h"
 #include "services/plant_book/rules/queue_time.h"
+#include "services/plant_book/rules/recipe_renames.h"
 #include "services/plant_book/rules/recovery.h"
 #include "services/plant_book/rules/routes.h"
 #include "services/plant_book/rules/station_states.h"
@@ -45,8 +46,12 @@ Result<void> keeps_lot(const Book& book, const stations::PlantModel& model,
   // A hand-carried lot waits wherever its last step has left it.
   const bool is_hand_carried =
       lot.order == 0 && (book.model.has_manual_transport || model.has_manual_transport);
-  if (!is_hand_carried &&
-      (!model.layout.has(lot.area) || (waits_for_step(lot) && next != lot.area))) {
+  // An idle lot follows its operation to another recipe's tools.
+  const bool follows_recipe = waits_for_step(lot) && lot.order == 0 &&
+                              strict::kCurrentOperations.is_in(model.edition) &&
+                              model.recipe_at(route, lot.step).name != book.recipe_of(lot).name;
+  if (!is_hand_carried && (!model.layout.has(lot.area) ||
+                           (waits_for_step(lot) && next != lot.area && !follows_recipe))) {
     return refused<texts::kStepRelocated>(cause::kModelInUse, book, lot.id, lot.area, lot.step);
   }
   // The area to which the lot is, or may have been, moved; empty: none.
@@ -145,14 +150,30 @@ Result<void> check_model_at_level(const Book& book, const stations::PlantModel& 
 }
 
 Result<void> check_nothing_lifted(const Book& book, const ChangeModel& to,
-                                  const RouteAssignment& versions) {
+                                  const RouteAssignment& versions, bool is_strict) {
   if (to.lifts_restrictions || !book.rules().has(feature::kChangeControl)) return {};
-  const std::string lifted = describe_lifted(book, to.model, versions);
+  const std::string lifted = describe_lifted(book, to.model, versions, is_strict);
   if (lifted.empty()) return {};
   return refused(cause::kRestrictionLifted,
                  "the change would lift or move restrictions: {}. Correct the file, or confirm the "
                  "change with: cohort plant apply --lift-restrictions",
                  lifted);
+}
+
+/// Returns the family of each lot's next step, as an index into `model`, or beyond if it is gone.
+std::map<std::string, std::size_t> map_next_families(const Book& book,
+                                                     const stations::PlantModel& model) {
+  std::map<std::string_view, std::size_t> indexes;
+  for (const stations::Family& family : model.families)
+    indexes.emplace(family.name, indexes.size());
+  std::map<std::string, std::size_t> families;
+  for (const auto& [id, lot] : book.active) {
+    const auto found = book.is_done(lot)
+                           ? indexes.end()
+                           : indexes.find(book.model.families[book.recipe_of(lot).family].name);
+    families[id] = found == indexes.end() ? indexes.size() : found->second;
+  }
+  return families;
 }
 
 bool can_have_ports(const stations::Family& family) {
@@ -255,14 +276,27 @@ Result<void> carry_out(Change& change, const ChangeModel& to) {
   if (book.rules().has(feature::kValidation)) {
     if (auto valid = validate_edit(book, to.model); !valid) return valid;
   }
-  if (auto kept = enforce_lifting_check(change, check_nothing_lifted(book, to, versions)); !kept) {
-    return kept;
+  const bool is_strict = book.rules().has(strict::kCurrentOperations);
+  Result<void> kept = check_nothing_lifted(book, to, versions, is_strict);
+  if (kept && !is_strict && book.rules().has(feature::kOperationIdentity)) {
+    warn_about_edition(change, strict::kCurrentOperations,
+                       check_nothing_lifted(book, to, versions, /*is_strict=*/true));
   }
+  if (kept = enforce_lifting_check(change, std::move(kept)); !kept) return kept;
+  auto decisions = rename_decisions(book, to.model);
+  if (!decisions) return std::unexpected(decisions.error());
   if (auto idle = check_tool_modes(book, to.model); !idle) return idle;
   if (auto unique = check_new_station_names(book, to.model); !unique) return unique;
   const bool had_manual_transport = book.model.has_manual_transport;
+  if (to.lifts_restrictions) record_lifted(book, to.model, versions);
+  const std::map<std::string, std::size_t> old_families = map_next_families(book, to.model);
   update_switched_tools(book, to.model);
   book.stations.assign(stations_for(to.model, book.stations));
+  for (BookStation& tool : book.stations.edit_all())
+    tool.qualifications = decisions->qualifications[tool.name];
+  book.recipes = std::move(decisions->states);
+  change.applied.notice = std::move(decisions->notice);
+  update_past_restrictions(book, to.model);
   take_materials(book, to.model);
   book.model = to.model;
   book.earlier_routes = std::move(versions.earlier);
@@ -279,8 +313,10 @@ Result<void> carry_out(Change& change, const ChangeModel& to) {
   for (auto& [id, lot] : book.active) {
     lot.route = versions.by_lot.at(id);
     if (!book.model.layout.has(lot.area)) lot.area = book.model.layout.entry();
+    if (lot.route != 0 && book.earlier_routes.at(lot.route).kept_recipe_step != 0)
+      book.lots_with_kept_recipe.insert(id);
     if (derives_rules) {
-      update_rules(book, lot);
+      adapt_to_route(book, lot, old_families.at(id));
     } else {
       level4::drop_stale_timers(book, lot);
     }

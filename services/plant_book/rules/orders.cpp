@@ -160,7 +160,8 @@ void requeue_lot(Change& change, Lot& lot, const Order& order) {
   apply_pending_holds(change, lot);
 }
 
-void complete_step(Book& book, Lot& lot, const Order& order, const OrderDone& done) {
+void complete_step(Book& book, Lot& lot, const Order& order, const OrderDone& done,
+                   std::optional<PlantTime> earliest_end_ms) {
   COHORT_ASSERT(lot.step == order.step && check_history(lot),
                 "steps must complete in order, once per pass");
   lot.history.push_back({order.step, order.id, order.station, done.started_ms, done.completed_ms,
@@ -171,7 +172,7 @@ void complete_step(Book& book, Lot& lot, const Order& order, const OrderDone& do
   record_charted_run(book, lot, /*has_run=*/true);
   const PlantTime started_ms = latest_start(book, order, done);
   hold_if_resist_expired(book, lot, order, started_ms);
-  finish_step(book, lot, started_ms, done.completed_ms);
+  finish_step(book, lot, started_ms, earliest_end_ms.value_or(done.completed_ms));
   enter(book, lot, LotEvent::kStepDone, done.completed_ms);
 }
 

@@ -26,7 +26,9 @@ Order& issue_order(Change& change, std::size_t index, Order order);
 /// Records that the order's job has started.
 void start_order(Change& change, Order& order);
 /// Records the step of one lot of a job, and advances the lot.
-void complete_step(Book& book, Lot& lot, const Order& order, const OrderDone& done);
+/// Queue times start at `earliest_end_ms`, if that is set.
+void complete_step(Book& book, Lot& lot, const Order& order, const OrderDone& done,
+                   std::optional<PlantTime> earliest_end_ms = {});
 /// Counts a completed job for its station, and closes the order.
 void finish_order(Change& change, const Order& order, const OrderDone& done);
 /// Requeues a lot whose order never started.

@@ -3,10 +3,10 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <numeric>
 #include <optional>
 #include <utility>
 
+#include "platform/base/instrument.h"
 #include "platform/base/text.h"
 #include "services/plant_book/rules/derived_rules.h"
 #include "services/plant_book/rules/holds.h"
@@ -37,7 +37,8 @@ struct EditedRoute {
   std::vector<std::uint16_t> matches;  ///< The new number of each old step.
   std::uint16_t first = 0;             ///< The changed steps are those in [first, end).
   std::uint16_t end = 0;
-  std::vector<std::string> lifted = {};  ///< The restrictions that the edit removes.
+  std::vector<std::string> lifted = {};           ///< The restrictions that the edit removes.
+  std::map<std::uint16_t, StepCopy> copies = {};  ///< The inserted copies, by new step numbers.
 };
 
 /// Returns the number that the first changed step will have.
@@ -73,12 +74,6 @@ Result<std::uint16_t> find_edit_position(const Route& route, const Lot& lot,
                  lot.id, name);
 }
 
-std::vector<std::uint16_t> unchanged_numbers(const Route& route) {
-  std::vector<std::uint16_t> numbers(route.steps.size() + 2);
-  std::iota(numbers.begin(), numbers.end(), std::uint16_t{0});
-  return numbers;
-}
-
 /// Removes the dedications that involve a step which has moved to another family.
 void drop_dedications_of(const Lot& lot, std::uint16_t changed, EditedRoute& edited) {
   for (auto& [step, rule] : edited.route.step_rules) {
@@ -97,7 +92,7 @@ EditedRoute with_replaced_step(const Book& book, const Lot& lot, std::uint16_t s
                                PrivateStep replacement) {
   const Route& old_route = book.route_of(lot);
   const stations::StepSpec& old_spec = old_route.spec_at(step);
-  EditedRoute edited{old_route, unchanged_numbers(old_route), step,
+  EditedRoute edited{old_route, stations::same_steps(old_route), step,
                      static_cast<std::uint16_t>(step + 1)};
   replacement.spec.module = old_spec.module;
   replacement.spec.edit = old_spec.is_added() ? old_spec.edit : StepEdit::kReplaced;
@@ -161,7 +156,7 @@ Result<EditedRoute> with_inserted_steps(const Route& old_route, std::uint16_t po
                    "that is not in the route yet",
                    cut_text(edit.label, limits::kNameBytes));
   }
-  EditedRoute edited{old_route, unchanged_numbers(old_route), position, position};
+  EditedRoute edited{old_route, stations::same_steps(old_route), position, position};
   for (std::uint16_t& step : edited.matches) {
     if (step >= position) step = static_cast<std::uint16_t>(step + steps.size());
   }
@@ -181,9 +176,77 @@ Result<EditedRoute> with_inserted_steps(const Route& old_route, std::uint16_t po
     step.spec.edit = is_rework ? StepEdit::kReworkOnly : StepEdit::kInserted;
     // No lot is sampled, so only the wafers that owe the step run it.
     if (is_rework) route.step_rules[edited.end].sampling_ppm = 0;
+    if (step.copy.original != 0)
+      edited.copies[edited.end] = {edited.matches[step.copy.original], step.copy.is_edited};
     route.step_specs[edited.end++] = std::move(step.spec);
   }
   return edited;
+}
+
+/// Adds the lot's earlier copies to those of the edit, and makes each refer to its first original.
+void merge_copies(const Book& book, const Lot& lot, EditedRoute& edited) {
+  std::map<std::uint16_t, StepCopy> old;
+  if (lot.route != 0) {
+    for (auto [step, copy] : book.earlier_routes.at(lot.route).copies) {
+      const std::uint16_t now = edited.matches[step];
+      const bool is_replaced = now >= edited.first && now < edited.end;
+      if (is_replaced && edited.route.steps[now - 1U] != book.route_of(lot).steps[step - 1U])
+        continue;
+      old[now] = {edited.matches[copy.original], copy.is_edited || is_replaced};
+    }
+  }
+  for (auto& [step, copy] : edited.copies) {
+    if (const auto source = old.find(copy.original); source != old.end()) {
+      copy = {source->second.original, copy.is_edited || source->second.is_edited};
+    } else if (edited.route.spec_at(copy.original).edit != StepEdit::kNone) {
+      copy.is_edited = true;
+    }
+  }
+  edited.copies.merge(old);
+}
+
+/// Gives the copies the wait and dedication of their originals, and the queue-time limits that end
+/// there. A limit that starts at an original needs no copy, because running the copy restarts it.
+void copy_rules(EditedRoute& edited) {
+  Route& route = edited.route;
+  const auto is_run_of = [&edited](std::uint16_t step, std::uint16_t original) {
+    const auto copy = edited.copies.find(step);
+    return step == original || (copy != edited.copies.end() && copy->second.original == original);
+  };
+  for (const auto& [step, copy] : edited.copies) {
+    if (step >= edited.first && step < edited.end) {
+      const stations::StepRule source = route.rule_at(copy.original);
+      stations::StepRule rule = route.rule_at(step);
+      if (step < route.steps.size()) rule.wait_after_ms = source.wait_after_ms;
+      if (source.same_tool_as < step) rule.same_tool_as = source.same_tool_as;
+      if (rule != stations::StepRule()) route.step_rules[step] = rule;
+    }
+    for (auto* const list : {&route.queue_limits, &route.counted_limits}) {
+      for (stations::QueueLimit limit : std::vector(*list)) {
+        if (limit.to_step != copy.original || step < copy.original) continue;
+        // The limit applies to a second exposure, but not after the resist has been developed.
+        std::uint16_t start = step - 1;
+        while (start > limit.from_step && is_run_of(start, copy.original)) --start;
+        const bool is_repeat = start < copy.original;
+        while (start > limit.from_step && !is_run_of(start, limit.from_step)) --start;
+        if (!is_repeat && start < copy.original) continue;
+        limit = {start, step, limit.limit_ms};
+        if (std::ranges::count(*list, limit) == 0) list->push_back(limit);
+      }
+    }
+  }
+}
+
+/// Returns the edited route with its relation to the current version.
+EarlierRoute to_version(const Book& book, const Lot& lot, EditedRoute& edited) {
+  EarlierRoute version{std::move(edited.route), book.now_ms};
+  if (!book.rules().has(feature::kOperationIdentity)) return version;
+  const stations::StepMatches operations = match_to_current(book, lot);
+  version.matches.resize(version.route.steps.size() + 2);
+  for (std::size_t step = 1; step < operations.size(); ++step)
+    version.matches[edited.matches[step]] = operations[step];
+  version.copies = edited.copies;
+  return version;
 }
 
 Result<EditedRoute> build_edited_route(const Book& book, const Lot& lot, const EditRoute& edit) {
@@ -295,6 +358,12 @@ Result<void> carry_out(Change& change, const EditRoute& edit) {
   Lot& lot = **found;
   auto edited = build_edited_route(book, lot, edit);
   if (!edited) return std::unexpected(edited.error());
+  if (book.rules().has(feature::kOperationIdentity) && !COHORT_MUTANT("copy_lacks_rules")) {
+    merge_copies(book, lot, *edited);
+    copy_rules(*edited);
+  } else {
+    edited->copies.clear();
+  }
   if (auto valid = check_edited_route(book, lot, *edited); !valid) return valid;
   if (auto room = check_room_for_route(book, edited->route); !room) return room;
   if (auto room = check_room_on_route(book, lot, edited->route); !room) return room;
@@ -323,7 +392,7 @@ Result<void> carry_out(Change& change, const EditRoute& edit) {
   owe_edited_steps(*edited, edit.kind, moved);
   // The old version may be shared with other lots, and the queues point into it.
   moved.route = book.earlier_routes.empty() ? 1 : book.earlier_routes.rbegin()->first + 1;
-  book.earlier_routes.emplace(moved.route, EarlierRoute{std::move(edited->route), book.now_ms});
+  book.earlier_routes.emplace(moved.route, to_version(book, lot, *edited));
   book.manual.undo_points.erase(lot.id);
   lot = std::move(moved);
   if (rework) apply_rework(book, lot, *rework);

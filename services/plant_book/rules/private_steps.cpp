@@ -176,7 +176,7 @@ Result<PrivateStep> copy_of_step(const Route& route, std::string_view name) {
     step = read_number<std::uint16_t>(name.substr(1)).value_or(0);
   }
   if (step >= 1 && step <= route.steps.size()) {
-    return PrivateStep{route.steps[step - 1U], route.spec_at(step)};
+    return PrivateStep{route.steps[step - 1U], route.spec_at(step), {step}};
   }
   return invalid(cause::kStepInvalid,
                  "cannot copy {}: the lot's route has no such step; give an operation label, or S1 "
@@ -278,9 +278,11 @@ Result<std::vector<PrivateStep>> build_private_steps(const PlantModel& model, co
                    "a label, variant, instructions, measurements and materials apply to a single "
                    "step; insert the steps first, then change each one with replace");
   }
+  const stations::StepSpec unedited = steps->front().spec;
   if (auto valid = apply_step_options(model, edit, steps->front()); !valid) {
     return std::unexpected(valid.error());
   }
+  steps->front().copy.is_edited = steps->front().spec != unedited;
   return steps;
 }
 

@@ -14,6 +14,7 @@ inline constexpr std::size_t kMaxStepsPerEdit = 20;
 struct PrivateStep {
   std::size_t recipe = 0;  ///< Index into the model's recipes.
   stations::StepSpec spec;
+  StepCopy copy = {};  ///< The step of the unedited route that this one copies, if any.
 };
 
 /// Returns the steps that the command inserts, or the one that replaces its step.

@@ -4,10 +4,12 @@
 #include <set>
 
 #include "platform/base/feature_table.h"
+#include "platform/base/instrument.h"
 #include "services/plant_book/rules/derived_rules.h"
 #include "services/plant_book/rules/holds.h"
 #include "services/plant_book/rules/level4_copied_rules.h"
 #include "services/plant_book/rules/records.h"
+#include "services/plant_book/rules/routes.h"
 #include "services/plant_book/state/wafer_groups.h"
 
 namespace cohort::services::dispatch {
@@ -30,13 +32,6 @@ void hold_for_violation(Book& book, Lot& lot, const QueueTimer& timer) {
   }
   if (add_hold_once(book, lot, {HoldKind::kQueueTime}, describe_violation(timer)))
     ++book.counters.queue_limits_exceeded;
-}
-
-void hold_for_violations(Book& book, Lot& lot) {
-  for (const QueueTimer& timer : lot.timers) {
-    if (has_expired(book, lot, timer)) hold_for_violation(book, lot, timer);
-  }
-  update_rules(book, lot);
 }
 
 }  // namespace
@@ -65,11 +60,21 @@ void check_arrival(Book& book, Lot& lot, PlantTime started_ms) {
   }
 }
 
-void withdraw_violations(Book& book, Lot& lot, PlantTime started_ms, const std::string& reason) {
+void withdraw_violations(Change& change, Lot& lot, PlantTime started_ms,
+                         const std::string& reason) {
+  Book& book = change.book;
+  const bool is_reviewed = book.rules().has(feature::kPastRestrictions);
   Lot unheld = lot;
   for (WaferGroup& group : unheld.groups) group.past.violations.clear();
   for (const QueueTimer& timer : derive_rules(book.route_of(lot), unheld, book.now_ms).timers) {
     if (timer.to_step != lot.step || started_ms > timer.until_ms) continue;
+    const auto hold = std::ranges::find(lot.holds, describe_violation(timer), &Hold::reason);
+    if (is_reviewed && hold != lot.holds.end() && !check_release(change, lot, *hold, reason) &&
+        !COHORT_MUTANT("late_entry_releases_hold")) {
+      change.applied.notice = fmt::format("lot {} stays on hold until an engineer releases it: {}",
+                                          lot.id, hold->reason);
+      continue;
+    }
     std::size_t withdrawn = 0;
     for (WaferGroup& group : lot.groups) {
       withdrawn += std::erase_if(group.past.violations, [&timer](const HeldViolation& held) {
@@ -77,11 +82,38 @@ void withdraw_violations(Book& book, Lot& lot, PlantTime started_ms, const std::
       });
     }
     if (withdrawn == 0) continue;  // Any hold for this limit is about an earlier pass.
-    const auto hold = std::ranges::find(lot.holds, describe_violation(timer), &Hold::reason);
     if (hold == lot.holds.end() || hold->cause != HoldCause{HoldKind::kQueueTime}) continue;
-    add_note(book, lot, NoteKind::kRelease, {hold->reason, reason, hold->number});
+    add_note(book, lot, is_reviewed ? NoteKind::kWaiver : NoteKind::kRelease,
+             {hold->reason, reason, hold->number});
     lot.holds.erase(hold);
     if (book.counters.queue_limits_exceeded > 0) --book.counters.queue_limits_exceeded;
+  }
+  update_rules(book, lot);
+}
+
+void start_open_zones(Change& change, Lot& lot) {
+  const Book& book = change.book;
+  if (!book.rules().has(feature::kPastRestrictions) || COHORT_MUTANT("start_escapes_zone")) return;
+  const stations::Route& route = book.route_of(lot);
+  for (const stations::QueueLimit& limit : route.queue_limits) {
+    // A step that was not sampled, or is only for rework, starts no limit.
+    if (!is_in_zone(limit, lot.step) || limit.from_step > lot.earlier.last_step ||
+        route.rework_origin(limit.from_step) != 0)
+      continue;
+    const bool starts_limit = book.rules().has(strict::kStrictQueueTimes);
+    if (starts_limit) record_visit(lot.groups.front().past, {limit.from_step, book.now_ms, {}});
+    change.applied.warning = fmt::format(
+        "the queue-time limit from {} to {} {}, because the end of {} is unknown; to "
+        "give it, use cohort lots import",
+        step_name(route, limit.from_step), step_name(route, limit.to_step),
+        starts_limit ? "counts from now" : "does not apply", step_name(route, limit.from_step));
+  }
+  update_rules(book, lot);
+}
+
+void hold_for_violations(Book& book, Lot& lot) {
+  for (const QueueTimer& timer : lot.timers) {
+    if (has_expired(book, lot, timer)) hold_for_violation(book, lot, timer);
   }
   update_rules(book, lot);
 }

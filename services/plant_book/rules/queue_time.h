@@ -25,8 +25,12 @@ struct Change;
 /// the step started.
 void check_arrival(Book& book, Lot& lot, PlantTime started_ms);
 /// Releases the holds for the limits that end at the lot's step, if a late entry shows that the
-/// step started in time.
-void withdraw_violations(Book& book, Lot& lot, PlantTime started_ms, const std::string& reason);
+/// step started in time, and its author may release them.
+void withdraw_violations(Change& change, Lot& lot, PlantTime started_ms, const std::string& reason);
+/// Warns if a new lot begins inside a zone. With strict::kStrictQueueTimes, starts its limit.
+void start_open_zones(Change& change, Lot& lot);
+/// Adds a hold for each of the lot's limits that has expired.
+void hold_for_violations(Book& book, Lot& lot);
 /// Lots that have waited too long for a step come to a hold.
 void expire_timers(Change& change);
 

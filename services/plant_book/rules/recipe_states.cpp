@@ -4,6 +4,7 @@
 
 #include "platform/base/feature_table.h"
 #include "services/plant_book/rules/change.h"
+#include "services/plant_book/rules/late_entries.h"
 #include "services/plant_book/state/book_time.h"
 #include "services/plant_book/types/limits.h"
 
@@ -76,6 +77,11 @@ Result<void> carry_out(Change& change, const SetRecipe& set) {
   if (!may_become(state, set.state)) {
     return refused<texts::kBadRecipeTransition>(cause::kRecipeStateInvalid, book, recipe->name,
                                                 to_string(state), successors_of(state));
+  }
+  if (before != nullptr) {
+    remember_restriction(book, recipe->family,
+                         {before->since_ms, book.now_ms,
+                          fmt::format("recipe {} was not released", recipe->name), recipe->name});
   }
   if (set.state == RecipeState::kReleased) {
     book.recipes.erase(recipe->name);

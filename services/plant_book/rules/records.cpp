@@ -59,6 +59,11 @@ void begin_job_record(const Book& book, Queues& queues, Lot& lot, const Order& o
   if (route.spec_at(lot.step).variant.empty()) {
     lot.job.recipe_version = queues.recipe_version(book, route.steps[lot.step - 1U]);
   }
+  if (!book.rules().has(feature::kOperationIdentity)) return;
+  // Without instructions, the two versions are equal, and the recipe's is cached.
+  lot.job.content_version = route.spec_at(lot.step).instructions.empty()
+                                ? lot.job.recipe_version
+                                : stations::content_version(book.model, route, lot.step);
 }
 
 void begin_records_of_open_jobs(Book& book) {
@@ -108,6 +113,7 @@ void record_unfinished_job(const Book& book, Lot& lot, const std::string& statio
   if (job.recipe.empty()) return;
   StepDetails& details = lot.notes.back().details;
   details.recipe_version = std::move(job.recipe_version);
+  details.content_version = std::move(job.content_version);
   details.materials = std::move(job.materials);
   details.started_utc_ms = job.started_utc_ms;
   details.started_by = std::move(job.started_by);

@@ -42,6 +42,22 @@ Result<void> check_nothing_bypassed(const Route& route, const Lot& lot, const Re
                  lot.id, abandoned);
 }
 
+/// Returns true if the lot would repeat nothing but measurements and inspections.
+bool only_measures_again(const Book& book, const Lot& lot, std::uint16_t to_step) {
+  const Route& route = book.route_of(lot);
+  if (!book.rules().has(feature::kWaferIdentity) || route.rework_origin(to_step) != 0 ||
+      to_step >= lot.step)
+    return false;
+  for (std::uint16_t step = to_step; step < lot.step; ++step) {
+    const std::uint16_t target = route.rule_at(step).rework.to_step;
+    const stations::Family& family = book.model.families[book.model.recipe_at(route, step).family];
+    const bool is_inspection =
+        target != 0 ? target != step : family.kind == stations::EquipmentKind::kMetrology;
+    if (!is_inspection && route.rework_origin(step) == 0) return false;
+  }
+  return route.rework_origin(lot.step) == 0;
+}
+
 Result<void> rework_lot(Change& change, Lot& lot, const ReworkLot& rework) {
   const Book& book = change.book;
   const Route& route = book.route_of(lot);
@@ -52,7 +68,9 @@ Result<void> rework_lot(Change& change, Lot& lot, const ReworkLot& rework) {
   if (!has_room_for_pass(book, lot)) {
     return limit_exceeded<texts::kReworkLimit>(cause::kReworkLimit, book, lot.id, lot.pass);
   }
-  const Result<ReworkPlan> plan = plan_rework(route, lot, lot.step, rework.to_step);
+  const Result<ReworkPlan> plan = only_measures_again(book, lot, rework.to_step)
+                                      ? ReworkPlan{lot.step, rework.to_step, {}, 0}
+                                      : plan_rework(route, lot, lot.step, rework.to_step);
   if (!plan) return std::unexpected(plan.error());
   const std::string abandoned = describe_cut_rework(route, lot.step, rework.to_step);
   if (!rework.bypasses_rework_route) {

@@ -3,6 +3,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <string>
 #include <utility>
@@ -10,6 +11,7 @@
 
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
+#include "platform/base/text.h"
 #include "services/plant_book/rules/change.h"
 #include "services/plant_book/rules/derived_rules.h"
 #include "services/plant_book/rules/holds.h"
@@ -19,6 +21,7 @@
 #include "services/plant_book/rules/records.h"
 #include "services/plant_book/rules/recovery.h"
 #include "services/plant_book/rules/rework.h"
+#include "services/plant_book/rules/route_edits.h"
 #include "services/plant_book/rules/routes.h"
 #include "services/plant_book/rules/strict_rules.h"
 #include "services/plant_book/state/wafer_groups.h"
@@ -75,10 +78,11 @@ std::string describe_abandoned_rework(const Route& old_route, const Lot& lot, co
   return {};
 }
 
-Result<void> change_route(Change& change, Lot& lot, const ChangeRoute& to) {
+/// Moves a lot to the current version. With `is_strict`, older editions get the same refusals.
+Result<void> change_route(Change& change, Lot& lot, const ChangeRoute& to, bool is_strict) {
   const Book& book = change.book;
   const Route& route = book.model.route_of(book.product_of(lot));
-  const auto matches = match_versions(book.model, book.route_of(lot), route);
+  const auto matches = match_to_version(book, lot, 0);
   Lot moved = renumbered(book, lot, route, to.next_step, matches);
   moved.route = 0;
   begin_rerouted_pass(moved);
@@ -95,10 +99,20 @@ Result<void> change_route(Change& change, Lot& lot, const ChangeRoute& to) {
   const std::string abandoned =
       describe_abandoned_rework(book.route_of(lot), lot, route, to.next_step, matches);
   if (!abandoned.empty() && std::ranges::count(lifted, abandoned) == 0) lifted.push_back(abandoned);
-  for (std::string& each : lifted_restrictions(book, lot, route, moved, matches)) {
-    lifted.push_back(std::move(each));
+  const auto with_restrictions = [&](bool may_leave_zones) {
+    std::vector<std::string> all = lifted;
+    for (std::string& each : lifted_restrictions(book, lot, route, moved, matches, may_leave_zones))
+      all.push_back(std::move(each));
+    return all;
+  };
+  Result<void> allowed = check_lifting(lot, with_restrictions(true), to.lifts_restrictions);
+  lifted = with_restrictions(!book.rules().has(feature::kPastRestrictions));
+  if (allowed) {
+    allowed = check_lifting(lot, lifted, to.lifts_restrictions);
+    if (!is_strict) allowed = enforce(change, strict::kStrictQueueTimes, std::move(allowed));
+  } else if (!is_strict) {
+    allowed = enforce_lifting_check(change, std::move(allowed));
   }
-  auto allowed = enforce_lifting_check(change, check_lifting(lot, lifted, to.lifts_restrictions));
   if (!allowed) return allowed;
   add_note(book, moved, NoteKind::kCorrection,
            {fmt::format("route version changed at {}; next: {}", step_text(book, lot),
@@ -111,6 +125,40 @@ Result<void> change_route(Change& change, Lot& lot, const ChangeRoute& to) {
   hold_if_result_left_behind(book, moved);
   update_rules(book, moved);
   lot = std::move(moved);
+  return {};
+}
+
+/// Moves a lot to the same place of the current version. The error completes "lot L stays:".
+Result<void> update_route(Change& change, Lot& lot, const UpdateRoutes& update) {
+  Book& book = change.book;
+  const Route& route = book.model.route_of(book.product_of(lot));
+  Order* const order = lot.order == 0 ? nullptr : &book.orders.at(lot.order);
+  if (is_private(book.route_of(lot))) return refused(cause::kStepInvalid, "private route");
+  if (lot.question.order != 0)
+    return refused(cause::kResolveRequired, "last job unresolved; use cohort lots resolve");
+  if (order != nullptr && !order->track_in.awaits_track_out)
+    return refused(cause::kLotBusy, "job not over; try again later");
+  if (!check_verified(book, lot)) return refused(cause::kLotBusy, "tool records not yet read");
+  if (!check_room_on_route(book, lot, route))
+    return refused(cause::kReworkLimit, "too many passes");
+  if (!update.takes_new_masks && needs_mask_decision(book, lot))
+    return refused(cause::kMaterialInvalid, "patterned with the old masks; add --new-masks");
+  const Result<std::uint16_t> step = find_equivalent_step(book, lot);
+  if (!step)
+    return refused(cause::kStepInvalid, "{}; use cohort lots change-route", step.error().text);
+  if (order != nullptr && book.model.recipe_at(route, *step).family != book.recipe_of(lot).family)
+    return refused(cause::kLotBusy, "job not over; try again later");
+  const ChangeRoute to{lot.id, *step, update.reason, update.lifts_restrictions};
+  if (auto changed = change_route(change, lot, to, /*is_strict=*/true); !changed) return changed;
+  book.manual.undo_points.erase(lot.id);
+  if (order == nullptr) {
+    queue_for_next_step(book, lot);
+    apply_pending_holds(change, lot);
+    return {};
+  }
+  lot.job.operation = route.operation_at(lot.step);
+  if (order->lots.front() == lot.id) order->step = lot.step;
+  book.stations.mark_changed(order->station);
   return {};
 }
 
@@ -156,7 +204,7 @@ Result<Lot> continued_on(const Book& book, const Lot& lot, std::uint32_t version
   if (first + shift < 1 || find_difference(old_route, first, route, shifted(first))) {
     return refused(cause::kMergeMismatch, "lot {} has private steps left", lot.id);
   }
-  std::vector<std::uint16_t> matches = match_versions(book.model, old_route, route);
+  std::vector<std::uint16_t> matches = match_to_version(book, lot, version);
   for (std::size_t step = 1; step < matches.size(); ++step) {
     if (matches[step] >= shifted(first)) matches[step] = 0;
     if (step >= first) matches[step] = shifted(step);
@@ -308,12 +356,48 @@ Result<void> carry_out(Change& change, const ChangeRoute& to) {
     lot.route = 0;
     lot.step = to.next_step;
     begin_rerouted_pass(lot);
-  } else if (auto changed = change_route(change, lot, to); !changed) {
+  } else if (auto changed = change_route(change, lot, to, /*is_strict=*/false); !changed) {
     return changed;
   }
   book.manual.undo_points.erase(lot.id);
   queue_for_next_step(book, lot);
   apply_pending_holds(change, lot);
+  return {};
+}
+
+Result<void> carry_out(Change& change, const UpdateRoutes& update) {
+  Book& book = change.book;
+  if (auto reason = check_reason(book, update.reason); !reason) return reason;
+  std::vector<std::string> moved;
+  std::vector<std::string> held;
+  std::map<std::string, std::vector<std::string>> left;  // By reason.
+  for (auto& [id, lot] : book.active) {
+    if (lot.route == 0) continue;
+    const bool was_held = lot.state == LotState::kHeld;
+    const Result<void> done = update_route(change, lot, update);
+    if (!was_held && lot.state == LotState::kHeld) held.push_back(id);
+    (done ? moved : left[done.error().text]).push_back(id);
+  }
+  // The operators service stores each reply, and limits its size.
+  constexpr std::size_t kMaxListBytes = 1'500;
+  std::string rest;
+  for (auto entry = left.begin(); entry != left.end(); ++entry) {
+    rest += rest.empty() ? "not moved: " : "; ";
+    if (rest.size() > kMaxListBytes) {
+      rest += fmt::format("and lots with {} other reasons", std::distance(entry, left.end()));
+      break;
+    }
+    rest += cut_text(fmt::format("{} ({})", lots_text(entry->second), entry->first), kMaxListBytes);
+  }
+  if (moved.empty()) {
+    return refused(cause::kRouteCurrent, "{}",
+                   rest.empty() ? "all lots are on the current version of their route" : rest);
+  }
+  if (!held.empty()) {
+    rest += fmt::format("{}now on hold, because the step of a future hold is next or gone: {}",
+                        rest.empty() ? "" : "; ", lots_text(held));
+  }
+  change.applied.notice = std::move(rest);
   return {};
 }
 

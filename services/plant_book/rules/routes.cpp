@@ -3,16 +3,20 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <functional>
 #include <optional>
 #include <set>
+#include <tuple>
 #include <utility>
 
 #include "platform/base/feature_table.h"
+#include "platform/base/instrument.h"
 #include "platform/base/time_text.h"
 #include "services/plant_book/rules/change.h"
+#include "services/plant_book/rules/derived_rules.h"
+#include "services/plant_book/rules/holds.h"
 #include "services/plant_book/rules/lots.h"
 #include "services/plant_book/rules/records.h"
+#include "services/plant_book/rules/route_edits.h"
 #include "services/plant_book/state/book_time.h"
 #include "services/plant_book/types/limits.h"
 #include "stations/model/step_matching.h"
@@ -22,8 +26,7 @@ namespace {
 
 using stations::PlantModel;
 using stations::Route;
-
-constexpr std::size_t kMaxListedLots = 20;
+using stations::StepMatches;
 
 /// A recipe's counterpart in a new model.
 struct RecipeMapping {
@@ -47,44 +50,6 @@ std::vector<RecipeMapping> map_recipes(const PlantModel& from, const PlantModel&
   return mappings;
 }
 
-/// Returns the first recipe at or after `from_step` whose mapping satisfies the predicate, or null.
-const stations::Recipe* first_recipe(const Book& book, const Route& route, std::uint16_t from_step,
-                                     const std::vector<RecipeMapping>& mappings, auto holds) {
-  for (std::size_t at = from_step - 1u; at < route.steps.size(); ++at) {
-    if (std::invoke(holds, mappings[route.steps[at]])) return &book.model.recipes[route.steps[at]];
-  }
-  return nullptr;
-}
-
-/// Explains why the lot could not complete its route. Returns an empty string if it can.
-std::string obstacle_to(const Book& book, const Lot& lot,
-                        const std::vector<RecipeMapping>& mappings, bool keeps_version) {
-  const Route& route = book.route_of(lot);
-  const auto* other = first_recipe(book, route, lot.step, mappings, &RecipeMapping::changes_kind);
-  if (other != nullptr) {
-    return format_text<texts::kRecipeChangesKind>(book.level, other->name);
-  }
-  if (!keeps_version) return {};
-  const auto is_gone = [](const RecipeMapping& mapping) { return !mapping.place; };
-  const auto* gone = first_recipe(book, route, 1, mappings, is_gone);
-  if (gone == nullptr) return {};
-  return format_text<texts::kRecipeRemoved>(book.level, gone->name);
-}
-
-/// Explains why a variant ahead of the lot could not run under the new model, or returns an empty
-/// string. Requires: all recipes of the lot's route still exist.
-std::string variant_obstacle(const Route& route, const Lot& lot, const PlantModel& model,
-                             const std::vector<RecipeMapping>& mappings) {
-  for (const auto& [step, spec] : route.step_specs) {
-    if (step < lot.step || spec.variant.empty()) continue;
-    const stations::Recipe& recipe =
-        model.recipes[mappings[route.steps[step - 1U]].place.value_or(0)];
-    std::string problem = find_variant_problem(model, recipe, spec.variant);
-    if (!problem.empty()) return problem;
-  }
-  return {};
-}
-
 bool has_same_steps(const Route& left, const std::vector<RecipeMapping>& mappings,
                     const Route& right) {
   // A lot must not find itself on a rework route, or off one, because of an edit.
@@ -98,34 +63,13 @@ bool has_same_steps(const Route& left, const std::vector<RecipeMapping>& mapping
   });
 }
 
-/// Adds the lot's route version to `kept` and returns the version number.
-/// Requires: all recipes of that version still exist.
-std::uint32_t retain_version(const Book& book, const Lot& lot,
-                             const std::vector<RecipeMapping>& mappings,
-                             std::map<std::uint32_t, EarlierRoute>& kept) {
-  const auto before = book.earlier_routes.find(lot.route);
-  const bool is_new = before == book.earlier_routes.end();
-  EarlierRoute version{book.route_of(lot), is_new ? book.now_ms : before->second.until_ms};
-  for (std::size_t& recipe : version.route.steps) recipe = *mappings[recipe].place;
-  for (const auto& [number, known] : kept) {
-    if (known == version && !is_private(version.route)) return number;
-  }
-  const auto last = [](const auto& versions) {
-    return versions.empty() ? 0 : versions.rbegin()->first;
-  };
-  const std::uint32_t number =
-      is_new ? std::max(last(book.earlier_routes), last(kept)) + 1 : lot.route;
-  kept.emplace(number, std::move(version));
-  return number;
-}
-
 std::string listed(const std::vector<std::string>& steps) {
   return steps.empty() ? "none" : fmt::format("{}", fmt::join(steps, ", "));
 }
 
 /// A route without the steps that were added to it.
 struct BaseRoute {
-  Route route;                               ///< Only its steps and labels are set.
+  Route route;                               ///< It has no rules.
   std::vector<std::uint16_t> numbers = {0};  ///< The number of each step in the full route.
 
   explicit BaseRoute(const Route& full) {
@@ -133,21 +77,176 @@ struct BaseRoute {
       if (full.spec_at(step).is_added()) continue;
       route.steps.push_back(full.steps[step - 1U]);
       route.operations.emplace_back(full.operation_at(step));
+      route.step_specs[static_cast<std::uint16_t>(numbers.size())] = full.spec_at(step);
       numbers.push_back(step);
     }
     numbers.push_back(stations::step_out(full));
   }
 };
 
-/// Works like difference_text() for a lot on a private route, whose recipes do not identify steps.
-std::string private_difference_text(const Book& book, const Lot& lot, std::uint16_t first_open,
-                                    std::uint16_t next_step) {
+/// Matches the remaining steps that have the same label and recipe in both routes.
+void match_namesakes(const Route& from, const Route& to, StepMatches& matches, bool only_added) {
+  for (std::uint16_t step = 1; step < stations::step_out(from); ++step) {
+    if (matches[step] != 0 || (only_added && !from.spec_at(step).is_added())) continue;
+    const std::uint16_t namesake = to.find_operation(from.operation_at(step));
+    if (namesake == 0 || std::ranges::count(matches, namesake) > 0) continue;
+    if (to.steps[namesake - 1U] == from.steps[step - 1U]) matches[step] = namesake;
+  }
+}
+
+/// Compares two versions of a route whose relation the book has not recorded.
+StepMatches match_versions(const Book& book, const Route& from, const Route& to) {
+  const PlantModel& model = book.model;
+  const stations::StepMatcher match_steps = book.rules().has(feature::kOperationIdentity)
+                                                ? stations::match_steps
+                                                : stations::level5::match_steps;
+  if (!is_private(from) && !is_private(to)) return match_steps(model, from, model, to);
+  BaseRoute before(from);
+  const BaseRoute after(to);
+  if (before.route.operations == after.route.operations) {
+    // Undo the replacements, so that they match even if they have no label and another family.
+    for (std::size_t step = 1; step <= before.route.steps.size(); ++step) {
+      const bool is_replaced =
+          from.spec_at(before.numbers[step]).edit == stations::StepEdit::kReplaced ||
+          to.spec_at(after.numbers[step]).edit == stations::StepEdit::kReplaced;
+      if (is_replaced) before.route.steps[step - 1] = after.route.steps[step - 1];
+    }
+  }
+  const auto base_matches = match_steps(model, before.route, model, after.route);
+  std::vector<std::uint16_t> matches(from.steps.size() + 2);
+  for (std::size_t step = 1; step < base_matches.size(); ++step) {
+    matches[before.numbers[step]] = after.numbers[base_matches[step]];
+  }
+  match_namesakes(from, to, matches, /*only_added=*/true);
+  return matches;
+}
+
+StepMatches matches_of(const Book& book, const EarlierRoute& version, const Route& current) {
+  return version.matches.empty() ? match_versions(book, version.route, current) : version.matches;
+}
+
+/// Decides which route version each lot has after a model change.
+class RouteAssigner {
+ public:
+  RouteAssigner(const Book& book, const PlantModel& model)
+      : book_(book), model_(model), mappings_(map_recipes(book.model, model)) {}
+
+  void add(const Lot& lot, const Route& new_route) {
+    const KeptContent kept = follows_edits() ? content_to_keep(book_, lot) : KeptContent();
+    const auto [entry, is_new] = edited_.try_emplace({&book_.route_of(lot), &new_route, kept});
+    Edited& edited = entry->second;
+    if (is_new) edited = edit(lot, new_route, kept);
+    std::string obstacle = find_obstacle(lot, edited);
+    if (!obstacle.empty()) return result.obstacles[std::move(obstacle)].push_back(lot.id);
+    if (!edited.is_current && edited.number == 0) edited.number = store(lot, edited.version);
+    result.by_lot[lot.id] = edited.number;
+  }
+
+  RouteAssignment result;
+
+ private:
+  /// A lot's route under the new model.
+  struct Edited {
+    EarlierRoute version;  ///< A recipe that has been removed is kNoRecipe.
+    bool is_current = false;
+    std::uint32_t number = 0;
+  };
+  static constexpr std::size_t kNoRecipe = SIZE_MAX;
+
+  bool follows_edits() const {
+    return book_.rules().has(feature::kOperationIdentity) &&
+           strict::kCurrentOperations.is_in(model_.edition);
+  }
+
+  Edited edit(const Lot& lot, const Route& new_route, KeptContent kept) {
+    const Route& route = book_.route_of(lot);
+    Edited edited{lot.route == 0 ? EarlierRoute{route, book_.now_ms}
+                                 : book_.earlier_routes.at(lot.route)};
+    EarlierRoute& version = edited.version;
+    for (std::size_t& recipe : version.route.steps)
+      recipe = mappings_[recipe].place.value_or(kNoRecipe);
+    edited.is_current = !is_private(route) && has_same_steps(route, mappings_, new_route);
+    if (!book_.rules().has(feature::kOperationIdentity)) return edited;
+    version.matches = match(lot, new_route, edited.is_current);
+    if (follows_edits()) edited.is_current = follow_operations(model_, new_route, kept, version);
+    edited.is_current = edited.is_current && has_same_sequence(version, new_route);
+    return edited;
+  }
+
+  /// Follows the lot's operations through the edit of the current version.
+  StepMatches match(const Lot& lot, const Route& new_route, bool may_be_reverted) {
+    if (may_be_reverted && lot.route != 0) {
+      const StepMatches direct =
+          stations::match_steps(book_.model, book_.route_of(lot), model_, new_route);
+      if (direct == stations::same_steps(new_route)) return direct;
+    }
+    const Route& old_route = book_.model.route_of(book_.product_of(lot));
+    StepMatches& edit = edits_[{&old_route, &new_route}];
+    if (edit.empty()) {
+      edit = (COHORT_MUTANT("labels_identify_steps")
+                  ? stations::level5::match_steps
+                  : stations::match_steps)(book_.model, old_route, model_, new_route);
+    }
+    StepMatches matches = match_to_current(book_, lot);
+    for (std::uint16_t& step : matches) step = edit[step];
+    return matches;
+  }
+
+  /// Explains why the lot could not complete its route. Returns an empty string if it can.
+  std::string find_obstacle(const Lot& lot, const Edited& edited) const {
+    const std::vector<std::size_t>& steps = book_.route_of(lot).steps;
+    for (std::size_t at = lot.step - 1U; at < steps.size(); ++at) {
+      if (!mappings_[steps[at]].changes_kind) continue;
+      return format_text<texts::kRecipeChangesKind>(book_.level,
+                                                    book_.model.recipes[steps[at]].name);
+    }
+    if (edited.is_current) return {};
+    const Route& route = edited.version.route;
+    for (std::size_t at = 0; at < steps.size(); ++at) {
+      if (route.steps[at] != kNoRecipe) continue;
+      return format_text<texts::kRecipeRemoved>(book_.level, book_.model.recipes[steps[at]].name);
+    }
+    for (const auto& [step, spec] : route.step_specs) {
+      if (step < lot.step) continue;
+      std::string problem =
+          find_variant_problem(model_, model_.recipe_at(route, step), spec.variant);
+      if (!problem.empty()) return problem;
+    }
+    return {};
+  }
+
+  std::uint32_t store(const Lot& lot, const EarlierRoute& version) {
+    std::map<std::uint32_t, EarlierRoute>& kept = result.earlier;
+    for (const auto& [number, known] : kept) {
+      if (known == version && (!is_private(version.route) || number == lot.route)) return number;
+    }
+    const auto last = [](const auto& versions) {
+      return versions.empty() ? 0 : versions.rbegin()->first;
+    };
+    const bool keeps_number = lot.route != 0 && (!kept.contains(lot.route) ||
+                                                 !book_.rules().has(feature::kOperationIdentity));
+    const std::uint32_t number =
+        keeps_number ? lot.route : std::max(last(book_.earlier_routes), last(kept)) + 1;
+    kept.emplace(number, version);
+    return number;
+  }
+
+  const Book& book_;
+  const PlantModel& model_;
+  const std::vector<RecipeMapping> mappings_;
+  std::map<std::tuple<const Route*, const Route*, KeptContent>, Edited> edited_;
+  std::map<std::pair<const Route*, const Route*>, StepMatches> edits_;
+};
+
+/// Works like difference_text(), but identifies steps by their operations instead of their recipes.
+std::string operation_difference_text(const Book& book, const Lot& lot, std::uint16_t first_open,
+                                      std::uint16_t next_step) {
   const Route& old_route = book.route_of(lot);
   const Route& new_route = book.model.route_of(book.product_of(lot));
   const auto name = [&book](const Route& route, std::uint16_t step) {
     return fmt::format("S{} ({})", step, stations::step_title(book.model, route, step));
   };
-  const std::vector<std::uint16_t> matches = match_versions(book.model, old_route, new_route);
+  const StepMatches matches = match_to_version(book, lot, 0);
   const std::set<std::uint16_t> done(matches.begin(), matches.begin() + first_open);
   std::vector<std::string> left_out;
   std::vector<std::string> again;
@@ -160,8 +259,9 @@ std::string private_difference_text(const Book& book, const Lot& lot, std::uint1
     if (step >= lot.step && spec.edit != stations::StepEdit::kNone)
       dropped.push_back(name(old_route, step));
   }
-  return fmt::format("skipped steps: {}; repeated steps: {}; private steps that will not run: {}",
-                     listed(left_out), listed(again), listed(dropped));
+  return fmt::format(
+      "skipped steps: {}; repeated steps: {}{}", listed(left_out), listed(again),
+      is_private(old_route) ? "; private steps that will not run: " + listed(dropped) : "");
 }
 
 }  // namespace
@@ -172,31 +272,26 @@ bool is_private(const Route& route) {
   });
 }
 
-std::vector<std::uint16_t> match_versions(const PlantModel& model, const Route& from,
-                                          const Route& to) {
-  if (!is_private(from) && !is_private(to)) return stations::match_steps(model, from, model, to);
-  BaseRoute before(from);
-  const BaseRoute after(to);
-  if (before.route.operations == after.route.operations) {
-    // Undo the replacements, so that they match even if they have no label and another family.
-    for (std::size_t step = 1; step <= before.route.steps.size(); ++step) {
-      const bool is_replaced =
-          from.spec_at(before.numbers[step]).edit == stations::StepEdit::kReplaced ||
-          to.spec_at(after.numbers[step]).edit == stations::StepEdit::kReplaced;
-      if (is_replaced) before.route.steps[step - 1] = after.route.steps[step - 1];
+StepMatches match_to_current(const Book& book, const Lot& lot) {
+  const Route& current = book.model.route_of(book.product_of(lot));
+  if (lot.route == 0) return stations::same_steps(current);
+  return matches_of(book, book.earlier_routes.at(lot.route), current);
+}
+
+StepMatches match_to_version(const Book& book, const Lot& lot, std::uint32_t version) {
+  const Route& current = book.model.route_of(book.product_of(lot));
+  const Route& from = book.route_of(lot);
+  const Route& to = version == 0 ? current : book.earlier_routes.at(version).route;
+  if (!book.rules().has(feature::kOperationIdentity)) return match_versions(book, from, to);
+  StepMatches matches = match_to_current(book, lot);
+  if (version != 0) {
+    const StepMatches other = matches_of(book, book.earlier_routes.at(version), current);
+    for (std::uint16_t& step : matches) {
+      step = static_cast<std::uint16_t>((std::ranges::find(other, step) - other.begin()) %
+                                        std::ssize(other));
     }
   }
-  const auto base_matches = stations::match_steps(model, before.route, model, after.route);
-  std::vector<std::uint16_t> matches(from.steps.size() + 2);
-  for (std::size_t step = 1; step < base_matches.size(); ++step) {
-    matches[before.numbers[step]] = after.numbers[base_matches[step]];
-  }
-  for (const auto& [step, spec] : from.step_specs) {
-    const std::uint16_t namesake =
-        spec.is_added() ? to.find_operation(from.operation_at(step)) : std::uint16_t{0};
-    if (namesake == 0 || std::ranges::count(matches, namesake) > 0) continue;
-    if (to.steps[namesake - 1U] == from.steps[step - 1U]) matches[step] = namesake;
-  }
+  match_namesakes(from, to, matches, /*only_added=*/version == 0);
   return matches;
 }
 
@@ -228,27 +323,12 @@ const Route& RouteAssignment::route_of(const PlantModel& model, const Lot& lot) 
 }
 
 RouteAssignment assign_routes(const Book& book, const PlantModel& model) {
-  RouteAssignment after;
-  const std::vector<RecipeMapping> mappings = map_recipes(book.model, model);
-  std::map<std::pair<const Route*, const Route*>, bool> compared;
+  RouteAssigner assigner(book, model);
   for (const auto& [id, lot] : book.active) {
-    const stations::Product* const product = model.product(lot.product);
-    if (product == nullptr) continue;
-    const Route& old_route = book.route_of(lot);
-    const Route& new_route = model.route_of(*product);
-    const auto [same, is_new] = compared.try_emplace({&old_route, &new_route});
-    if (is_new)
-      same->second = !is_private(old_route) && has_same_steps(old_route, mappings, new_route);
-    std::string obstacle = obstacle_to(book, lot, mappings, !same->second);
-    if (obstacle.empty() && !same->second)
-      obstacle = variant_obstacle(old_route, lot, model, mappings);
-    if (!obstacle.empty()) {
-      after.obstacles[std::move(obstacle)].push_back(id);
-      continue;
-    }
-    after.by_lot[id] = same->second ? 0 : retain_version(book, lot, mappings, after.earlier);
+    if (const stations::Product* const product = model.product(lot.product))
+      assigner.add(lot, model.route_of(*product));
   }
-  return after;
+  return std::move(assigner.result);
 }
 
 Result<void> check_model_supported(const Book& book, const PlantModel& model) {
@@ -294,9 +374,8 @@ Result<void> check_model_supported(const Book& book, const PlantModel& model) {
       lots_text(lots));
 }
 
-std::string lots_text(const std::vector<std::string>& lots) {
-  const auto named =
-      lots.begin() + static_cast<std::ptrdiff_t>(std::min(lots.size(), kMaxListedLots));
+std::string lots_text(const std::vector<std::string>& lots, std::size_t max_listed) {
+  const auto named = lots.begin() + static_cast<std::ptrdiff_t>(std::min(lots.size(), max_listed));
   const std::string more =
       named == lots.end() ? "" : fmt::format(" and {} more", lots.end() - named);
   return fmt::format("{} {}{}", lots.size() == 1 ? "lot" : "lots",
@@ -332,7 +411,8 @@ std::string difference_text(const Book& book, const Lot& lot, std::uint16_t next
   const std::uint16_t inspection = old_route.rework_origin(lot.step);
   const std::uint16_t first_open =
       inspection == 0 ? lot.step : old_route.rule_at(inspection).rework.to_step;
-  if (is_private(old_route)) return private_difference_text(book, lot, first_open, next_step);
+  if (is_private(old_route) || book.rules().has(feature::kOperationIdentity))
+    return operation_difference_text(book, lot, first_open, next_step);
   std::multiset<std::size_t> done(old_route.steps.begin(),
                                   old_route.steps.begin() + (first_open - 1));
   std::vector<std::string> left_out;
@@ -348,6 +428,22 @@ std::string difference_text(const Book& book, const Lot& lot, std::uint16_t next
         .push_back(fmt::format("S{} ({})", at, book.model.recipes[recipe].name));
   }
   return fmt::format("skipped steps: {}; repeated steps: {}", listed(left_out), listed(again));
+}
+
+std::uint32_t add_version(std::map<std::uint32_t, EarlierRoute>& versions, EarlierRoute version) {
+  for (const auto& [number, known] : versions) {
+    if (known == version) return number;
+  }
+  const std::uint32_t number = versions.empty() ? 1 : versions.rbegin()->first + 1;
+  versions.emplace(number, std::move(version));
+  return number;
+}
+
+void adapt_to_route(const Book& book, Lot& lot, std::size_t old_family) {
+  update_rules(book, lot);
+  if (lot.order == 0 && waits_for_step(lot) && book.recipe_of(lot).family != old_family &&
+      book.rules().has(strict::kCurrentOperations) && !book.model.has_manual_transport)
+    queue_for_next_step(book, lot);
 }
 
 Result<void> carry_out(Change& change, const UseLevel& use) {

@@ -1,5 +1,6 @@
-/// Route versions (docs/protocol/lot.md). A lot keeps its original route version until an operator
-/// switches it to the current one, so editing a route never causes a lot to repeat or skip a step.
+/// Route versions (docs/protocol/lot.md). A lot keeps its original sequence of operations until an
+/// engineer switches it to the current one, so editing a route never causes a lot to repeat or skip
+/// a step.
 #pragma once
 
 #include <map>
@@ -32,17 +33,19 @@ Result<void> check_model_supported(const Book& book, const stations::PlantModel&
 
 /// Returns true if an engineer has edited the route for one lot (docs/protocol/private-routes.md).
 bool is_private(const stations::Route& route);
-/// Works like stations::match_steps() for two routes of one model, which may be private. A replaced
-/// step matches the step that it replaces, and an inserted step only one with its label and recipe.
-std::vector<std::uint16_t> match_versions(const stations::PlantModel& model,
-                                          const stations::Route& from, const stations::Route& to);
+/// Maps the steps of the lot's route to the same operations in the current version. A replaced step
+/// matches the step that it replaces.
+stations::StepMatches match_to_current(const Book& book, const Lot& lot);
+/// Does the same for any version of the lot's route. An inserted step matches only one with its
+/// label and recipe.
+stations::StepMatches match_to_version(const Book& book, const Lot& lot, std::uint32_t version);
 /// Explains why the plant cannot run this variant of one of its recipes. Returns an empty string if
 /// it can, or if `variant` is empty.
 std::string find_variant_problem(const stations::PlantModel& model, const stations::Recipe& recipe,
                                  const std::string& variant);
 
 /// Formats lot names, such as "lot A-1" or "lots and 3 more".
-std::string lots_text(const std::vector<std::string>& lots);
+std::string lots_text(const std::vector<std::string>& lots, std::size_t max_listed = 20);
 /// Formats the lot's route version, such as "route bay", "route bay as it was until 0 d 03:12" or
 /// "a private route based on bay".
 std::string route_text(const Book& book, const Lot& lot);
@@ -60,9 +63,17 @@ std::string difference_text(const Book& book, const Lot& lot, std::uint16_t next
 struct Change;
 class Queues;
 struct ChangeRoute;
+struct UpdateRoutes;
 struct UseLevel;
 
+/// Stores a route version, unless an equal one exists. Returns its number.
+std::uint32_t add_version(std::map<std::uint32_t, EarlierRoute>& versions, EarlierRoute version);
+/// Updates the rules and the queue of a lot whose steps have new content. `old_family` is the
+/// family that its next step had before.
+void adapt_to_route(const Book& book, Lot& lot, std::size_t old_family);
+
 Result<void> carry_out(Change& change, const ChangeRoute& to);
+Result<void> carry_out(Change& change, const UpdateRoutes& update);
 Result<void> carry_out(Change& change, const UseLevel& use);
 /// Deletes the old route versions that no lot uses.
 void drop_routes_without_lots(Book& book, const Queues& queues);

@@ -2,8 +2,11 @@
 
 #include <utility>
 
+#include "platform/base/text.h"
 #include "services/plant_book/rules/engineering.h"
+#include "services/plant_book/rules/late_entries.h"
 #include "services/plant_book/state/pm_schedule.h"
+#include "services/plant_book/types/limits.h"
 
 namespace cohort::services::dispatch {
 namespace {
@@ -95,6 +98,13 @@ std::vector<BookStation*> find_stations(Book& book, std::string_view name) {
 }
 
 void update_equipment_state(const Book& book, BookStation& station, PlantTime at_ms, bool works) {
+  if (!station.is_up() && keeps_past_restrictions(book, station)) {
+    const StateLog& log = station.log;
+    const std::string text = fmt::format("{} was {}{}", station.name, to_string(log.state),
+                                         log.reason.empty() ? "" : " (" + log.reason + ")");
+    remember(station.past_restrictions,
+             {log.since_ms, at_ms, cut_text(text, limits::kReasonBytes)});
+  }
   if (station.condition == Condition::kFailed) {
     station.log.enter(EquipmentState::kUnscheduledDown, at_ms,
                       format_text<texts::kReportedByStation>(book.level));

@@ -14,6 +14,7 @@
 #include "platform/base/text.h"
 #include "platform/base/time_text.h"
 #include "services/plant_book/rules/holds.h"
+#include "services/plant_book/rules/late_entries.h"
 #include "services/plant_book/rules/load_ports.h"
 #include "services/plant_book/rules/lots.h"
 #include "services/plant_book/rules/materials.h"
@@ -22,6 +23,7 @@
 #include "services/plant_book/rules/records.h"
 #include "services/plant_book/rules/recovery.h"
 #include "services/plant_book/rules/routes.h"
+#include "services/plant_book/rules/strict_rules.h"
 #include "services/plant_book/rules/track_in_checks.h"
 
 namespace cohort::services::dispatch {
@@ -137,12 +139,21 @@ bool is_batch_id(const std::string& text) {
          std::ranges::none_of(text, is_control);
 }
 
+/// With `is_edited`, the step needs just the materials that the list names.
 Result<MaterialBatches> parse_materials(const Book& book, const Batch& lots,
-                                        const catalog::TextList& list) {
+                                        const catalog::TextList& list, bool is_edited) {
   std::set<std::string> needed;
   for (const Lot* const lot : lots) {
     const auto& names = book.route_of(*lot).spec_at(lot->step).materials;
     needed.insert(names.begin(), names.end());
+  }
+  if (is_edited && (list.empty() || list.contains('='))) {
+    needed.clear();
+    for (const std::string& item : catalog::split_list(list)) {
+      const std::string name = item.substr(0, item.find('='));
+      if (is_batch_id(name) && needed.size() < stations::limits::kMaxMaterialsPerStep)
+        needed.insert(name);
+    }
   }
   MaterialBatches batches;
   for (const std::string& item : catalog::split_list(list)) {
@@ -194,6 +205,15 @@ Result<void> check_mask(const Book& book, const Batch& lots, const std::string& 
   return {};
 }
 
+/// After an edit, only the traveler tells which mask an earlier step has used.
+Result<void> check_stated_mask(const Book& book, const Lot& lot, const std::string& mask) {
+  if (mask.empty() ? book.route_of(lot).spec_at(lot.step).mask.empty() : is_batch_id(mask))
+    return {};
+  return invalid(
+      cause::kMaterialInvalid,
+      "the step has been edited since that time; give the mask that was used with --mask");
+}
+
 /// Validates what a connected tool needs in order to run a job for the lots.
 Result<std::vector<std::uint8_t>> confirm_ports(const BookStation& tool, const Batch& lots,
                                                 const catalog::TextList& list, bool is_manual_job) {
@@ -230,12 +250,22 @@ PlantTime last_track_out_ms(const Lot& lot) {
   return last_ms.value_or(lot.released_ms);
 }
 
+/// Returns true if a lot without steps may replace one whose start and first step were lost.
+bool was_started_in_lost_period(const Book& book, const Lot& lot, PlantTime first_step_ms) {
+  if (history_size(lot) > 0 || !lot.parent.empty() || first_step_ms < 0) return false;
+  const WallTime time{to_utc_ms(book, first_step_ms) * 1'000'000};
+  return std::ranges::any_of(book.recovery.lost_periods, [time](const catalog::LostPeriod& period) {
+    return period.is_open() && period.concerns_lots() && period.from <= time;
+  });
+}
+
 /// A track-in that has passed all checks.
 struct ApprovedTrackIn {
   Batch lots;
   Order order;
   MaterialBatches materials;
   std::vector<std::string> broken_rules;  ///< For each lot of a late entry; may be empty texts.
+  bool is_edited = false;  ///< True for a late entry from before an edit of its step.
 };
 
 Result<void> check_rules(const Book& book, const BookStation& tool, const TrackIn& track_in,
@@ -244,8 +274,10 @@ Result<void> check_rules(const Book& book, const BookStation& tool, const TrackI
   for (const Lot* const lot : job.lots) {
     wafers += lot->wafers.size();
     if (track_in.at_ms) {
-      auto valid =
-          check_late_entry(book, *track_in.at_ms, last_track_out_ms(*lot), track_in.reason);
+      const PlantTime earliest_ms = was_started_in_lost_period(book, *lot, *track_in.at_ms)
+                                        ? *track_in.at_ms
+                                        : last_track_out_ms(*lot);
+      auto valid = check_late_entry(book, *track_in.at_ms, earliest_ms, track_in.reason);
       if (!valid) return valid;
     }
     auto kept = check_process_rules(book, tool, *lot, track_in.at_ms);
@@ -283,12 +315,15 @@ Result<ApprovedTrackIn> approve(Book& book, const BookStation& tool, const Track
   if (auto valid = check_batch(book, tool, job.lots); !valid) return fail(valid);
   if (auto kept = check_rules(book, tool, track_in, job); !kept) return fail(kept);
   if (auto checked = check_travelers(book, job.lots, track_in); !checked) return fail(checked);
-  auto materials = parse_materials(book, job.lots, track_in.materials);
+  job.is_edited =
+      track_in.at_ms && was_edited_since(book, tool, *job.lots.front(), *track_in.at_ms);
+  auto materials = parse_materials(book, job.lots, track_in.materials, job.is_edited);
   if (!materials) return fail(materials);
   job.materials = std::move(*materials);
-  if (auto right = check_mask(book, job.lots, track_in.mask, job.order.supplies); !right) {
-    return fail(right);
-  }
+  const Result<void> mask = job.is_edited
+                                ? check_stated_mask(book, *job.lots.front(), track_in.mask)
+                                : check_mask(book, job.lots, track_in.mask, job.order.supplies);
+  if (!mask) return fail(mask);
   // A late entry reports work that is done, so it must never start a tool.
   const bool is_manual_job = tool.is_manual || track_in.at_ms.has_value();
   auto ports = confirm_ports(tool, job.lots, track_in.ports, is_manual_job);
@@ -327,13 +362,31 @@ void record_late_track_in(Change& change, Lot& lot, const TrackIn& track_in,
            {fmt::format("late entry: {} was tracked in at {}", step,
                         format_plant_time(*track_in.at_ms, true)),
             track_in.reason, 0, track_in.station});
-  withdraw_violations(change.book, lot, *track_in.at_ms, track_in.reason);
+  if (was_started_in_lost_period(book, lot, *track_in.at_ms))
+    lot.released_ms = std::min(lot.released_ms, *track_in.at_ms);
+  withdraw_violations(change, lot, *track_in.at_ms, track_in.reason);
   if (broken_rule.empty() || COHORT_MUTANT("late_entry_not_held")) return;
   const std::string reason = fmt::format("{} was run although {}", step, broken_rule);
-  add_hold(book, lot, HoldCause{HoldKind::kLateEntry, track_in.station}, reason);
+  hold_for_review(book, lot, track_in.station, reason);
   std::string& notice = change.applied.notice;
   notice += fmt::format("{}lot {} will be held at track-out: {}", notice.empty() ? "" : "; ",
                         lot.id, reason);
+}
+
+void record_materials(const Book& book, Lot& lot, const ApprovedTrackIn& job,
+                      const TrackIn& track_in) {
+  const stations::StepSpec& spec = book.route_of(lot).spec_at(lot.step);
+  std::vector<Material>& materials = lot.job.materials;
+  if (!job.is_edited) {
+    for (const std::string& name : spec.materials)
+      materials.push_back({MaterialKind::kBatch, job.materials.at(name), name});
+    return;
+  }
+  lot.job.content_version.clear();
+  std::erase(materials, Material{MaterialKind::kReticle, spec.mask});
+  if (!track_in.mask.empty()) materials.push_back({MaterialKind::kReticle, track_in.mask});
+  for (const auto& [name, id] : job.materials)
+    materials.push_back({MaterialKind::kBatch, id, name});
 }
 
 }  // namespace
@@ -345,6 +398,14 @@ Result<void> carry_out(Change& change, const TrackIn& given) {
   if (!tool) return std::unexpected(tool.error());
   auto job = approve(book, **tool, track_in);
   if (!job) return std::unexpected(job.error());
+  // A late entry is recorded whatever it shows.
+  if (Result<void> same = check_same_content(book, job->lots); !same && track_in.at_ms) {
+    for (std::string& rule : job->broken_rules) {
+      if (rule.empty() && book.rules().has(strict::kUniformBatches)) rule = same.error().text;
+    }
+  } else if (same = enforce(change, strict::kUniformBatches, std::move(same)); !same) {
+    return same;
+  }
   if (!track_in.at_ms) change.applied.notice = collect_warnings(change, job->order.lots);
   const bool is_manual_job = job->order.track_in.awaits_track_out;
   const PlantTime started_ms = track_in.at_ms.value_or(book.now_ms);
@@ -363,10 +424,7 @@ Result<void> carry_out(Change& change, const TrackIn& given) {
   for (const std::string& id : order.lots) {
     Lot& lot = book.active.at(id);
     lot.job.started_by = book.origin.user;
-    if (COHORT_MUTANT("scanned_batch_not_recorded")) continue;
-    for (const std::string& name : book.route_of(lot).spec_at(lot.step).materials) {
-      lot.job.materials.push_back({MaterialKind::kBatch, job->materials.at(name), name});
-    }
+    if (!COHORT_MUTANT("scanned_batch_not_recorded")) record_materials(book, lot, *job, track_in);
   }
   if (!is_manual_job) return {};
   order.start = {StartState::kPermitted, started_ms, started_ms};

@@ -13,6 +13,7 @@
 #include "services/plant_book/rules/derived_rules.h"
 #include "services/plant_book/rules/eligibility.h"
 #include "services/plant_book/rules/engineering.h"
+#include "services/plant_book/rules/late_entries.h"
 #include "services/plant_book/rules/materials.h"
 #include "services/plant_book/rules/recipe_states.h"
 #include "services/plant_book/rules/recovery.h"
@@ -57,7 +58,9 @@ Result<void> check_tool_state(const Book& book, const BookStation& tool, const L
 }
 
 Result<void> check_lot_is_ready(const Book& book, const Lot& lot, std::optional<PlantTime> at_ms) {
-  const bool is_held = lot.state == LotState::kHeld && lot.since_ms <= at_ms.value_or(book.now_ms);
+  const bool is_held = lot.state == LotState::kHeld &&
+                       lot.since_ms <= at_ms.value_or(book.now_ms) &&
+                       !(at_ms && book.rules().has(feature::kPastRestrictions));
   if (is_held && !COHORT_MUTANT("track_in_ignores_hold")) {
     return refused(cause::kLotHeld, "lot {} is on hold: {}", lot.id, hold_text(lot));
   }
@@ -201,9 +204,16 @@ Result<void> check_lot_fits_tool(const Book& book, const BookStation& tool, cons
 
 Result<void> check_process_rules(const Book& book, const BookStation& tool, const Lot& lot,
                                  std::optional<PlantTime> at_ms) {
+  if (at_ms && book.rules().has(feature::kPastRestrictions)) {
+    if (auto free = check_past_restrictions(book, tool, lot, *at_ms); !free) return free;
+  }
   if (auto ready = check_lot_is_ready(book, lot, at_ms); !ready) return ready;
   const stations::Recipe& recipe = book.recipe_of(lot);
-  if (!may_visit(book, tool, lot)) {
+  const auto decided = tool.qualifications.find(recipe.name);
+  const bool was_qualified = at_ms && book.rules().has(feature::kPastRestrictions) &&
+                             decided != tool.qualifications.end() &&
+                             decided->second.since_ms > *at_ms && !dedicated_tool(lot, lot.step);
+  if (!may_visit(book, tool, lot) && !was_qualified) {
     std::string reason = "these test wafers have already been there";
     if (const std::string* const required = dedicated_tool(lot, lot.step)) {
       reason = "the step is dedicated to " + *required;
@@ -211,7 +221,7 @@ Result<void> check_process_rules(const Book& book, const BookStation& tool, cons
     if (excludes_variant(book, tool, lot, lot.step)) {
       reason = "only a manual tool can run the variant " + book.recorded_recipe(lot);
     }
-    if (!is_qualified(tool, recipe)) reason = "it is not qualified for " + recipe.name;
+    if (!is_qualified(book, tool, lot, lot.step)) reason = "it is not qualified for " + recipe.name;
     return refused(cause::kStationUnsuitable, "{} cannot run lot {}: {}; allowed: {}", tool.name,
                    lot.id, reason, format_allowed_tools(book, lot));
   }
@@ -266,6 +276,21 @@ Result<void> check_batch(const Book& book, const BookStation& tool, std::span<Lo
                      is_test ? "both are test wafers" : recipe.name + " does not mix products");
     }
     peer = lot;
+  }
+  return {};
+}
+
+Result<void> check_same_content(const Book& book, std::span<Lot* const> lots) {
+  const auto version = [&book](const Lot& lot) {
+    return stations::content_version(book.model, book.route_of(lot), lot.step);
+  };
+  const Lot& first = *lots.front();
+  for (const Lot* const lot : lots.subspan(1)) {
+    if (version(*lot) == version(first) || COHORT_MUTANT("batch_ignores_instructions")) continue;
+    return refused(cause::kBatchInvalid,
+                   "lots {} and {} cannot share a batch: the instructions of {} and {} differ",
+                   first.id, lot->id, step_name(book.route_of(first), first.step),
+                   step_name(book.route_of(*lot), lot->step));
   }
   return {};
 }

@@ -54,6 +54,8 @@ Result<void> check_process_rules(const Book& book, const BookStation& tool, cons
 Result<void> check_tool_is_free(const Book& book, const BookStation& tool, const Lot& lot,
                                 bool is_late);
 Result<void> check_batch(const Book& book, const BookStation& tool, std::span<Lot* const> lots);
+/// Checks that the lots' steps have the same content version.
+Result<void> check_same_content(const Book& book, std::span<Lot* const> lots);
 /// Returns the command with its time set to the present, if that time is only slightly ahead. The
 /// book's clock advances once per second, so it lags behind the user's.
 template <typename Tracking>

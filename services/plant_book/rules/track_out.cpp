@@ -17,9 +17,11 @@
 #include "services/plant_book/rules/measurements.h"
 #include "services/plant_book/rules/orders.h"
 #include "services/plant_book/rules/permits.h"
+#include "services/plant_book/rules/queue_time.h"
 #include "services/plant_book/rules/records.h"
 #include "services/plant_book/rules/recovery.h"
 #include "services/plant_book/rules/routes.h"
+#include "services/plant_book/rules/strict_rules.h"
 #include "services/plant_book/rules/tool_usage.h"
 #include "services/plant_book/rules/track_in_checks.h"
 #include "services/plant_book/rules/typed_values.h"
@@ -170,13 +172,58 @@ bool leave_batch(Change& change, Order& order, Lot& lot) {
   return true;
 }
 
-Result<void> check_track_out(const Book& book, const OpenStep& open, const TrackOut& track_out) {
+PlantTime planned_duration(const Book& book, const Lot& lot) {
+  return book.recipe_of(lot).process_ms;
+}
+
+std::string format_minutes(PlantTime time_ms) {
+  const PlantTime minutes = time_ms / stations::kPlantMinute;
+  return minutes < 60 ? fmt::format("{} min", minutes)
+                      : fmt::format("{} h {} min", minutes / 60, minutes % 60);
+}
+
+std::string describe_duration(const Book& book, const Lot& lot, const OpenStep& step) {
+  const PlantTime planned_ms = planned_duration(book, lot);
+  const PlantTime elapsed_ms = book.now_ms - step.started_ms;
+  const char* const advice = elapsed_ms < planned_ms ? "the step is not complete"
+                             : step.is_end_assumed   ? "the step ended later"
+                                                     : "the step ended earlier";
+  return fmt::format("{} took {}, but is planned for {}{}; if {}, have the track-out undone",
+                     step_name(book.route_of(lot), lot.step), format_minutes(elapsed_ms),
+                     format_minutes(planned_ms),
+                     step.is_end_assumed ? ", so queue times count from its planned end" : "",
+                     advice);
+}
+
+/// A track-out that ends an unresolved job needs what `cohort lots resolve` needs.
+Result<void> check_resolution(Change& change, const Lot& lot, const OpenStep& open,
+                              const TrackOut& track_out) {
+  if (lot.order != 0) return {};
+  if (!track_out.resolves) {
+    if (auto allowed = check_needs_no_approval(change, lot, "add --resolve"); !allowed)
+      return allowed;
+  }
+  // An undo had a reason, and a tool that has reported the end has completed the step.
+  if (!track_out.reason.empty() || open.ended_ms) return {};
+  return enforce(change, strict::kNoSideDoors,
+                 invalid(cause::kReasonInvalid,
+                         "the last job of lot {} was aborted or interrupted; add a --reason that "
+                         "says who has checked the wafers",
+                         lot.id));
+}
+
+Result<void> check_track_out(const Book& book, const Lot& lot, const OpenStep& open,
+                             const TrackOut& track_out) {
+  const bool may_have_reason = lot.order == 0 && book.rules().has(feature::kPastRestrictions);
   if (track_out.at_ms) {
     auto valid = check_late_entry(book, *track_out.at_ms, open.started_ms, track_out.reason);
     if (!valid) return valid;
   } else if (!track_out.reason.empty()) {
-    return invalid(cause::kReasonInvalid,
-                   "a reason belongs to a late entry; add its time with --at, or use --comment");
+    if (!may_have_reason) {
+      return invalid(cause::kReasonInvalid,
+                     "a reason belongs to a late entry; add its time with --at, or use --comment");
+    }
+    if (auto valid = check_reason(book, track_out.reason); !valid) return valid;
   }
   if (!track_out.comment.empty() && !check_reason(book, track_out.comment)) {
     return invalid(cause::kInvalidArgument, "the comment has {} characters; allowed: 1 to {}",
@@ -204,12 +251,17 @@ void record_track_out(Change& change, Lot& lot, const Order& job, const OrderDon
   point.record = history_size(lot);
   point.first_hold = lot.last_hold + 1;
   const std::size_t index = lot.history.size();
-  complete_step(book, lot, job, done);
+  const OpenStep& step = point.open_step;
+  const PlantTime planned_end_ms = step.started_ms + planned_duration(book, lot);
+  complete_step(
+      book, lot, job, done,
+      step.is_end_assumed ? std::min(planned_end_ms, done.completed_ms) : done.completed_ms);
   count_move(book, job.station);
   // Queue times count from the earliest possible end of the step, and waits from the latest.
   for (WaferGroup& group : lot.groups)
     group.past.idle_since_ms = point.open_step.latest_end_ms.value_or(book.now_ms);
   update_rules(book, lot);
+  if (step.is_end_assumed) hold_for_violations(book, lot);
   point.end_hold = lot.last_hold + 1;
   point.history_size = history_size(lot);
   point.pass = lot.pass;
@@ -252,8 +304,10 @@ void restore_past(Lot& lot, const UndoPoint& point) {
 void release_void_holds(const Book& book, Lot& lot, const UndoPoint& point,
                         const std::string& reason) {
   for (Hold& hold : std::exchange(lot.holds, {})) {
+    const HoldKind kind = hold.cause.value_or(HoldCause()).kind;
     const bool is_void = hold.number >= point.first_hold && hold.number < point.end_hold &&
-                         hold.cause && hold.cause->kind == HoldKind::kOutOfSpec;
+                         (kind == HoldKind::kOutOfSpec ||
+                          (kind == HoldKind::kQueueTime && point.open_step.is_end_assumed));
     if (is_void) {
       add_note(book, lot, NoteKind::kRelease, {hold.reason, reason, hold.number});
       if (!lot.notes.empty()) lot.notes.back().details.operation = point.job.operation;
@@ -301,6 +355,18 @@ bool needs_typed_values(const Book& book, const Order& order, const OrderDone& d
   });
 }
 
+bool has_unusual_duration(const Book& book, const Lot& lot) {
+  const auto open = book.manual.open_steps.find(lot.id);
+  if (open == book.manual.open_steps.end() || open->second.ended_ms || lot.order == 0 ||
+      !book.rules().has(feature::kPastRestrictions))
+    return false;
+  const PlantTime planned_ms = planned_duration(book, lot);
+  const PlantTime elapsed_ms = book.now_ms - open->second.started_ms;
+  const bool is_early =
+      elapsed_ms < planned_ms / 4 && planned_ms - elapsed_ms > 15 * stations::kPlantMinute;
+  return is_early || elapsed_ms > (2 * planned_ms) + stations::kPlantHour;
+}
+
 bool is_run_by_tool(const Order& order) {
   return order.kind == OrderKind::kStep && !order.track_in.awaits_track_out &&
          (!order.track_in.is_tracked_in || may_have_begun(order));
@@ -329,14 +395,23 @@ Result<void> carry_out(Change& change, const TrackOut& given) {
   Lot& lot = **found;
   const auto open = book.manual.open_steps.find(lot.id);
   if (open == book.manual.open_steps.end()) return not_tracked_in(book, lot);
-  if (auto valid = check_track_out(book, open->second, track_out); !valid) return valid;
+  if (auto valid = check_track_out(book, lot, open->second, track_out); !valid) return valid;
+  if (auto valid = check_resolution(change, lot, open->second, track_out); !valid) return valid;
   auto results = parse_typed_values(track_out.values, values_to_enter(book, lot), lot);
   if (!results) return std::unexpected(results.error());
 
   UndoPoint point{
       .open_step = open->second, .step = lot.step, .job = lot.job, .groups = lot.groups};
-  book.manual.open_steps.erase(open);
   OpenStep& step = point.open_step;
+  if (track_out.at_ms) {
+    step.is_end_assumed = false;
+  } else if (has_unusual_duration(book, lot)) {
+    step.is_end_assumed = book.now_ms - step.started_ms > planned_duration(book, lot) &&
+                          book.rules().has(strict::kStrictQueueTimes) &&
+                          !COHORT_MUTANT("overdue_track_out_trusted");
+    change.applied.notice = describe_duration(book, lot, step);
+  }
+  book.manual.open_steps.erase(open);
   // If nobody has recorded the end of an unresolved job, queue times assume the earliest one.
   const PlantTime default_end_ms = lot.order == 0 ? step.started_ms : book.now_ms;
   const PlantTime end_ms = track_out.at_ms.value_or(step.ended_ms.value_or(default_end_ms));

@@ -16,6 +16,10 @@ std::vector<stations::PlannedMeasurement> values_to_enter(const Book& book, cons
 /// of its own that the tool did not report. Its values and run are then sent with the track-outs.
 bool needs_typed_values(const Book& book, const Order& order, const OrderDone& done);
 
+/// Returns true if a track-out without a time would end the lot's step far earlier or later than
+/// planned. Requires: the lot has a step left.
+bool has_unusual_duration(const Book& book, const Lot& lot);
+
 /// Returns the step whose track-out can still be undone, or zero if there is none.
 std::uint16_t undoable_step(const Book& book, const Lot& lot);
 

@@ -150,10 +150,10 @@ Result<void> add_item(std::string_view item, std::span<const PlannedMeasurement>
                             : fmt::format(" for slot {}", *slot));
 }
 
-/// Assigns the values that have no slot, and checks the sample size.
-Result<void> complete_sample(const PlannedMeasurement& planned, const Lot& lot,
-                             SitesBySlot& values) {
-  const std::size_t required = required_wafers(planned, lot);
+/// Assigns the values that have no slot, and checks that the sample is complete.
+Result<std::vector<stations::WaferResult>> complete_sample(const PlannedMeasurement& planned,
+                                                           const Lot& lot, SitesBySlot& values) {
+  const std::size_t required = planned.required_wafers(lot.wafers.size());
   if (const auto unassigned = values.find(0); unassigned != values.end()) {
     const bool is_for_all = planned.quantity.is_pass_fail() && required == lot.wafers.size();
     if (is_for_all || (lot.wafers.size() == 1 && values.size() == 1)) {
@@ -164,7 +164,10 @@ Result<void> complete_sample(const PlannedMeasurement& planned, const Lot& lot,
                      planned.quantity.name, lot.wafers.front().slot);
     }
   }
-  if (values.size() >= required) return {};
+  std::vector<stations::WaferResult> wafers;
+  wafers.reserve(values.size());
+  for (auto& [slot, sites] : values) wafers.push_back({slot, std::move(sites)});
+  if (planned.count_missing(wafers, lot.wafers.size()) == 0) return wafers;
   return invalid(cause::kValuesInvalid,
                  "{} needs values for {} {} of lot {}, but has them for {}; enter them like {}",
                  planned.quantity.name, required, required == 1 ? "wafer" : "wafers", lot.id,
@@ -172,11 +175,6 @@ Result<void> complete_sample(const PlannedMeasurement& planned, const Lot& lot,
 }
 
 }  // namespace
-
-std::size_t required_wafers(const PlannedMeasurement& planned, const Lot& lot) {
-  if (planned.wafers == PlannedMeasurement::kAllWafers) return lot.wafers.size();
-  return std::min<std::size_t>(planned.wafers, lot.wafers.size());
-}
 
 Result<stations::JobResults> parse_typed_values(std::string_view list,
                                                 std::span<const PlannedMeasurement> plan,
@@ -189,13 +187,9 @@ Result<stations::JobResults> parse_typed_values(std::string_view list,
   }
   stations::JobResults results;
   for (std::size_t index = 0; index < plan.size(); ++index) {
-    if (auto complete = complete_sample(plan[index], lot, values[index]); !complete) {
-      return std::unexpected(complete.error());
-    }
-    stations::QuantityResult& entry = results.entries.emplace_back();
-    entry.quantity = plan[index].quantity.name;
-    entry.lot = lot.id;
-    for (auto& [slot, sites] : values[index]) entry.wafers.push_back({slot, std::move(sites)});
+    auto wafers = complete_sample(plan[index], lot, values[index]);
+    if (!wafers) return std::unexpected(wafers.error());
+    results.entries.push_back({plan[index].quantity.name, lot.id, std::move(*wafers)});
   }
   if (results.value_count() <= stations::limits::kMaxValuesPerJob) return results;
   return invalid(cause::kValuesInvalid, "a step can have at most {} values, not {}",

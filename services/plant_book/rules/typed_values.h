@@ -12,9 +12,6 @@
 
 namespace cohort::services::dispatch {
 
-/// Returns the number of wafers of the lot for which the measurement needs values.
-std::size_t required_wafers(const stations::PlannedMeasurement& planned, const Lot& lot);
-
 /// Parses a catalog::TextList of items "NAME[@SLOT]=VALUE[,VALUE...]", with one value per site. A
 /// verdict is "pass" or "fail". Without a slot, a verdict applies to all wafers that have none of
 /// their own, and numbers belong to one unidentified wafer.

@@ -118,6 +118,8 @@ Result<void> repeat_wafers(Change& change, Lot& lot, const std::vector<WaferReco
   if (!has_room_for_pass(book, lot)) {
     return limit_exceeded<texts::kReworkLimit>(cause::kReworkLimit, book, lot.id, lot.pass);
   }
+  if (auto allowed = check_end_of_holds(change, lot, reason, HoldKind::kWaferResults); !allowed)
+    return allowed;
   if (chosen.size() == lot.wafers.size()) {
     repeat_unresolved_step(change, lot, reason);
     return {};

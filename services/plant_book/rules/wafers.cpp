@@ -353,6 +353,7 @@ Result<void> carry_out(Change& change, const MergeLot& merge) {
       {fmt::format("{} of lot {} into lot {}", format_wafer_slots(gone.wafers), gone.id, whole.id),
        merge.reason});
   put_wafers(change.book, whole, gone.wafers);
+  for (const PastRestriction& hold : gone.past_holds) remember(whole.past_holds, hold);
   if (change.book.rules().has(feature::kDerivedRules)) {
     merge_groups(whole, gone);
     update_rules(change.book, whole);

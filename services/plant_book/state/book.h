@@ -31,6 +31,7 @@
 #include "stations/model/plant_clock.h"
 #include "stations/model/plant_model.h"
 #include "stations/model/policy_names.h"
+#include "stations/model/step_matching.h"
 #include "stations/model/way.h"
 
 namespace cohort::services::dispatch {
@@ -140,11 +141,25 @@ struct ApprovedBody {
 
 // ---- the book
 
+/// The origin of a private step that is a copy of another one.
+struct StepCopy {
+  std::uint16_t original = 0;
+  bool is_edited = false;  ///< True if the copy has content of its own.
+  bool operator==(const StepCopy&) const = default;
+};
+
 /// A route version that lots are on, and that is not in the plant file: one that the file used to
 /// have, or a private route (see is_private()).
 struct EarlierRoute {
   stations::Route route;   ///< Its steps refer to the recipes of the current model.
   PlantTime until_ms = 0;  ///< Time at which it was superseded, or a private route was created.
+
+  // The remaining fields need feature::kOperationIdentity.
+  /// The operation that each step is in the current version. Empty until a command has needed it;
+  /// read it with match_to_current().
+  stations::StepMatches matches = {};
+  std::map<std::uint16_t, StepCopy> copies = {};  ///< Keyed by step.
+  std::uint16_t kept_recipe_step = 0;  ///< The step whose old recipe an open job has kept, if any.
   bool operator==(const EarlierRoute&) const = default;
 };
 
@@ -210,7 +225,8 @@ struct Counters {
 struct Origin {
   std::string user;  ///< Empty for the plant's own commands, or if the user is unknown.
   std::optional<stations::PlantClock> clock = std::nullopt;  ///< Unset if there is no calendar.
-  bool may_waive = true;  ///< False for a logged-in user who is not an engineer.
+  bool may_waive = true;             ///< False for a logged-in user who is not an engineer.
+  bool has_two_person_rule = false;  ///< True if some commands need a second person's approval.
 
   /// The origin is not part of the book's state.
   bool operator==(const Origin& /*other*/) const { return true; }
@@ -226,6 +242,7 @@ struct Book {
   std::uint32_t level = kFirstLevel;
   stations::PlantModel model;
   std::map<std::uint32_t, EarlierRoute> earlier_routes;  ///< that lots in the plant are on
+  std::set<std::string> lots_with_kept_recipe;           ///< See EarlierRoute::kept_recipe_step.
   PlantTime now_ms = 0;                                  ///< never goes back
   Policy policy = Policy::kFifo;
   StationTable stations;
@@ -318,8 +335,8 @@ struct Applied {
   ChangedRows changed;
   /// Explanation of why an accepted command takes effect only later; normally empty.
   std::string notice;
-  /// Why the latest edition would have refused the command; normally empty.
-  std::string edition_warning;
+  /// A risk of an accepted command, such as why the latest edition would refuse it; normally empty.
+  std::string warning;
 };
 
 /// True for the last move of its lots.

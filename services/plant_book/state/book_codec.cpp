@@ -239,6 +239,32 @@ void loss_fields(auto& io, Of<Book> auto& book) {
   io(book.archive.jumped_ms, book.archive.last_jump_ms);
 }
 
+void restriction_fields(auto& io, auto& list) {
+  io(wire::elements(kMaxPastRestrictions, list, [](auto& each, auto& x) {
+    each(x.from_ms, x.until_ms, reason(x.text), x.subject, x.is_edit);
+  }));
+}
+
+void identity_fields(auto& io, Of<Book> auto& book) {
+  constexpr std::size_t kSteps = stations::limits::kStepsPerRoute;
+  for (auto& [number, version] : book.earlier_routes) {
+    io(at_most(kSteps + 2, version.matches), version.kept_recipe_step);
+    io(wire::elements(kSteps, version.copies, [](auto& each, auto& entry) {
+      each(entry.first, entry.second.original, entry.second.is_edited);
+    }));
+  }
+  io(at_most(limits::kLotsActive, book.lots_with_kept_recipe));
+  for (auto& [id, lot] : book.active) restriction_fields(io, lot.past_holds);
+  if constexpr (std::is_const_v<std::remove_reference_t<decltype(book)>>) {
+    for (const BookStation& tool : book.stations) restriction_fields(io, tool.past_restrictions);
+  } else {
+    for (BookStation& tool : book.stations.edit_all())
+      restriction_fields(io, tool.past_restrictions);
+  }
+  for (auto& [id, open] : book.manual.open_steps) io(open.is_end_assumed);
+  for (auto& [id, point] : book.manual.undo_points) io(point.open_step.is_end_assumed);
+}
+
 void import_fields(auto& io, Of<Book> auto& book) {
   io(book.has_own_ids, at_most(ImportLots::kMaxLotsEver, book.imported_rows));
 }
@@ -312,6 +338,7 @@ Bytes encode_book(const Book& book) {
     if (book.rules().has(feature::kManualJobs)) manual_fields(io, book);
     if (book.rules().has(feature::kLotImport)) import_fields(io, book);
     if (book.rules().has(feature::kLostPeriods)) loss_fields(io, book);
+    if (book.rules().has(feature::kOperationIdentity)) identity_fields(io, book);
     const bool has_usual_waits = !book.waits.usual_ms.empty();
     if (!book.bodies.empty() || has_usual_waits) approved_bodies(io, book);
     if (has_usual_waits) io(at_most(stations::limits::kFamilies, book.waits.usual_ms));
@@ -352,6 +379,7 @@ Result<Book> decode_book(ByteView bytes) {
     if (book.rules().has(feature::kManualJobs)) manual_fields(io, book);
     if (book.rules().has(feature::kLotImport)) import_fields(io, book);
     if (book.rules().has(feature::kLostPeriods)) loss_fields(io, book);
+    if (book.rules().has(feature::kOperationIdentity)) identity_fields(io, book);
     if (in.left() > 0) approved_bodies(io, book);
     if (in.left() > 0) io(at_most(stations::limits::kFamilies, book.waits.usual_ms));
   }

@@ -125,6 +125,11 @@ bool has_release3_file(const Command& command) {
   return use != nullptr && use->has_release3_file;
 }
 
+bool resolves_step(const Command& command) {
+  const auto* const track_out = std::get_if<TrackOut>(&command);
+  return track_out != nullptr && track_out->resolves;
+}
+
 /// Reads the edition, which ends an encoded model if it has one.
 void read_edition(wire::Decoder& in, stations::PlantModel& model) {
   if (in.left() == 0) return;
@@ -162,13 +167,15 @@ void appended_fields(auto io, Of<Command> auto& command) {
     io(at_most(std::numeric_limits<std::uint32_t>::max(), resolve->from_slots));
   } else if (auto* const use = std::get_if<UseLevel>(&command)) {
     io(use->has_release3_file);
+  } else if (auto* const track_out = std::get_if<TrackOut>(&command)) {
+    io(track_out->resolves);
   }
 }
 
 bool has_appended_fields(const Command& command) {
   return has_wafer_values(command) || has_named_values(command) || has_process_rules(command) ||
          has_hold_cause(command) || has_obstacle_cause(command) || has_later_options(command) ||
-         has_level5_model_change(command) || has_release3_file(command);
+         has_level5_model_change(command) || has_release3_file(command) || resolves_step(command);
 }
 
 }  // namespace
@@ -190,6 +197,7 @@ void drop_later_options(Command& command, std::uint32_t level) {
 
 std::uint32_t level_of(const Command& command) {
   if (has_edition(command) || has_release3_file(command)) return feature::kEditions.level;
+  if (resolves_step(command)) return feature::kPastRestrictions.level;
   if (has_later_options(command)) return feature::kDerivedRules.level;
   if (has_level5_model_change(command)) return feature::kOperations.level;
   if (has_obstacle_cause(command)) return feature::kCauses.level;

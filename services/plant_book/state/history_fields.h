@@ -28,7 +28,15 @@ void fields(auto& io, Of<Material> auto& x) {
   if (x.kind == MaterialKind::kBatch) io(x.substance);
 }
 void fields(auto& io, Of<StepDetails> auto& x) {
-  io(x.operation, x.recipe, x.recipe_version, x.user, x.started_utc_ms, x.completed_utc_ms);
+  // Both versions share a field, so that the records of level 5 keep their layout.
+  std::string versions = x.recipe_version;
+  if (!x.content_version.empty()) versions += "/" + x.content_version;
+  io(x.operation, x.recipe, versions, x.user, x.started_utc_ms, x.completed_utc_ms);
+  if constexpr (!std::is_const_v<std::remove_reference_t<decltype(x)>>) {
+    const std::size_t slash = std::min(versions.find('/'), versions.size());
+    x.recipe_version = versions.substr(0, slash);
+    x.content_version = versions.substr(std::min(slash + 1, versions.size()));
+  }
   io(at_most(limits::kMaxMaterials, x.materials), x.started_by);
 }
 void fields(auto& io, Of<LotNote> auto& x) {

@@ -12,6 +12,7 @@
 #include "services/plant_book/types/enums.h"
 #include "services/plant_book/types/equipment_state.h"
 #include "services/plant_book/types/lot.h"
+#include "services/plant_book/types/past_restriction.h"
 #include "stations/job_plan.h"
 
 namespace cohort::services::dispatch {
@@ -89,6 +90,7 @@ struct BookStation {
   std::uint16_t lots_to_run = 0;  ///< Number of lots to run before the setup may change.
   PmState pm;
   std::map<std::string, Qualification> qualifications;  ///< Keyed by recipe.
+  std::vector<PastRestriction> past_restrictions;       ///< Empty unless people track lots in here.
   bool operator==(const BookStation&) const = default;
 
   /// Returns true if the station can start a job now.

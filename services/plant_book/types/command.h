@@ -295,6 +295,19 @@ struct ChangeRoute {
       io.unless_default("lift_restrictions", x.lifts_restrictions);
   }
 };
+/// A decision that all lots on earlier route versions continue at the same place of the current
+/// one.
+struct UpdateRoutes {
+  std::string reason;
+  bool takes_new_masks = false;  ///< True to give patterned lots the current masks too.
+  bool lifts_restrictions = false;
+
+  static constexpr const char* kCommand = "update-routes";
+  static void fields(auto& io, auto& x) {
+    io("reason", x.reason), io.unless_default("new_masks", x.takes_new_masks);
+    io.unless_default("lift_restrictions", x.lifts_restrictions);
+  }
+};
 /// All hosts of the plant know this level (platform/base/levels.h): the book is kept by it from now
 /// on.
 struct UseLevel {
@@ -591,7 +604,7 @@ using Command = std::variant<
     ReconcileTool, SetConnections, RecordRequest, SkipStep, DedicateLot, QualifyTool, CompletePm,
     CommentLot, SetCharts, ReportChartResults, HoldForChart, WaiveChartCheck, TrackIn, TrackOut,
     AbortStep, UndoTrackOut, ConfirmRun, LabelLot, ImportLots, EditRoute, NoteDataLoss, ResumePlant,
-    RecordLostPeriod, CloseLostPeriod, ShiftDueDates, ConfirmClock>;
+    RecordLostPeriod, CloseLostPeriod, ShiftDueDates, ConfirmClock, UpdateRoutes>;
 
 /// Returns the level that a plant needs for the command, from its type and its fields.
 std::uint32_t level_of(const Command& command);

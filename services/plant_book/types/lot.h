@@ -13,6 +13,7 @@
 #include "platform/base/result.h"
 #include "services/catalog/hold_kind.h"
 #include "services/plant_book/types/enums.h"
+#include "services/plant_book/types/past_restriction.h"
 #include "services/plant_book/types/wafer_past.h"
 #include "services/plant_book/types/words.h"
 #include "stations/model/plant_time.h"
@@ -155,6 +156,8 @@ struct StepDetails {
   std::int64_t completed_utc_ms = 0;
   std::vector<Material> materials;
   std::string started_by = {};  ///< The user who tracked the lot in, if any.
+  /// stations::content_version() of a dispatched step. Empty without feature::kOperationIdentity.
+  std::string content_version = {};
   bool operator==(const StepDetails&) const = default;
 };
 
@@ -370,6 +373,7 @@ struct Lot {
   StepDetails job = {};  ///< Details of the step that is dispatched, or whose outcome is unknown.
   LotIds ids = {};
   UnresolvedWafers unresolved = {};
+  std::vector<PastRestriction> past_holds = {};  ///< Those that a late entry can still overlap.
   bool operator==(const Lot&) const = default;
 };
 

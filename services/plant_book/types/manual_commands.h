@@ -51,13 +51,17 @@ struct TrackOut {
   catalog::TextList values = {};
   std::string comment = {};
   std::optional<stations::PlantTime> at_ms = std::nullopt;  ///< The real time of a late entry.
-  std::string reason = {};                                  ///< Required for a late entry.
+  std::string reason = {};  ///< Required for a late entry, and to resolve an aborted step.
+  /// True if the track-out resolves the step, and has a second person's approval where one is
+  /// needed.
+  bool resolves = false;
 
   static constexpr const char* kCommand = "track-out";
   static void fields(auto& io, auto& x) {
     io("lot", x.lot), io("step", x.step), io("pass", x.pass), io.unless_default("values", x.values);
     io.unless_default("comment", x.comment), io("at_ms", x.at_ms);
     io.unless_default("reason", x.reason);
+    if constexpr (!requires { io.kIsBinary; }) io.unless_default("resolve", x.resolves);
   }
 };
 

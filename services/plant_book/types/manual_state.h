@@ -34,6 +34,8 @@ struct OpenStep {
   stations::JobResults tool_results = {};  ///< The values that a connected tool has reported.
   /// Time at which the tool's result arrived. The tool reports only the earliest possible end.
   std::optional<PlantTime> latest_end_ms = std::nullopt;
+  /// True if `ended_ms` is only the time of an overdue track-out, and not known to be the end.
+  bool is_end_assumed = false;
   bool operator==(const OpenStep&) const = default;
 };
 

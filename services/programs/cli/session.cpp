@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "platform/base/shell_quote.h"
 #include "platform/client/adapters/host.h"
 #include "platform/config/time_zone.h"
 #include "platform/config/workstations.h"
@@ -20,7 +21,7 @@
 #include "services/clients/scheduling/api.h"
 #include "services/programs/cli/arguments.h"
 #include "services/programs/cli/certificate_report.h"
-#include "services/programs/cli/shell_quote.h"
+#include "services/programs/cli/local_plant.h"
 #include "services/programs/cli/words.h"
 
 namespace cohort::cli {
@@ -187,7 +188,9 @@ Exit try_sites(const Invocation& invocation, Printer& printer, const config::Pla
     const bool has_socket =
         std::filesystem::exists(config::socket_path(plant, sites.front()), error);
     if (!has_socket && !error) tried.clear();
-    tried += "\n  if the plant is stopped, start it with: " + command;
+    const std::string moved = describe_move_to_service(plant);
+    tried +=
+        "\n  " + (moved.empty() ? "if the plant is stopped, start it with: " + command : moved);
   }
   printer.problem("cannot reach any site of plant " + plant.plant.name + ":" + tried);
   return Exit::kUnreachable;

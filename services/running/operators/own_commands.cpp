@@ -81,14 +81,16 @@ wire::Values OperatorsState::values_of(const Asked& asked) const {
 
 // ---- second persons
 
-bool OperatorsState::needs_approval(const std::string& service, const wire::Message& change) const {
+bool OperatorsState::needs_approval(const std::string& service, const wire::Message& change,
+                                    std::int64_t level) const {
   const catalog::Command* const row = permission_for(service, command_of(service, change));
   return !people_.empty() && row != nullptr && row->needs_approval &&
+         row->approval_feature.level <= std::max<std::int64_t>(level, kFirstLevel) &&
          (row->approval_flag.empty() || change.flag(row->approval_flag));
 }
 
 std::optional<wire::Message> OperatorsState::require_approval(const Asked& asked) {
-  if (!needs_approval(asked.event.service, asked.change)) return std::nullopt;
+  if (!needs_approval(asked.event.service, asked.change, asked.level)) return std::nullopt;
   std::erase_if(approvals_, [this](const auto& entry) { return entry.second.until <= now_; });
   const Bytes digest = sha256(asked.change.encode());
   const auto found = std::ranges::find_if(approvals_, [&](const auto& entry) {

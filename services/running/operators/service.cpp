@@ -191,7 +191,7 @@ task::Task<Result<client::Message>> OperatorsService::ask(client::Delivery reque
   // Whether the sender may give the command is decided later, by the replicated state.
   if (to.obstacle.empty() && options_.second_person &&
       FeatureSet(level_).has(feature::kApprovalPreviews) &&
-      state_.needs_approval(body.text("service"), body.message("change"))) {
+      state_.needs_approval(body.text("service"), body.message("change"), level_)) {
     const Result<ApprovalPreview> preview =
         co_await ask_preview(member_.process(), body.text("service"), body.message("change"));
     if (preview) {
@@ -224,6 +224,8 @@ task::Task<client::Message> OperatorsService::pass_on(client::Message verdict, c
   if (!user.empty() && body.text("service") == scheduling::kGroup &&
       FeatureSet(level_).has(feature::kCompleteHistory)) {
     change.set(kEngineerField, is_engineer(state_.people(), user));
+    if (FeatureSet(level_).has(feature::kPastRestrictions))
+      change.set(kTwoPersonField, options_.second_person);
   }
   if (body.has("seen")) change.set("seen", body.text("seen"));
   if (body.text("service") == sites::kService) {

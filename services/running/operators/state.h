@@ -75,7 +75,8 @@ class OperatorsState {
   wire::Message answer(const wire::Message& question, WallTime now = {}) const;
 
   /// Returns true if the two-person rule, where enabled, applies to this command.
-  bool needs_approval(const std::string& service, const wire::Message& change) const;
+  bool needs_approval(const std::string& service, const wire::Message& change,
+                      std::int64_t level) const;
 
   const People& people() const { return people_; }
   const Trail& trail() const { return trail_; }

@@ -66,6 +66,8 @@ Message completed_result(const Order& order, const stations::JobStatus& status) 
   for (const auto& wafer : stations::baked_wrongly(order.lots, status.baked, order.recipe_text)) {
     result.suspects.push_back({wafer.lot, wafer.slot, wafer.degrees});
   }
+  for (const auto& [lot, digest] : status.stray_wafers)
+    result.stray_wafers.push_back({lot, static_cast<std::int64_t>(digest)});
   return wire::to_message(result);
 }
 

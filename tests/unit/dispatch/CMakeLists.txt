@@ -25,6 +25,8 @@ cohort_add_test(tst_track_in LABEL unit SOURCES tst_track_in.cpp manual_line.h D
 cohort_add_test(tst_lost_periods LABEL unit SOURCES tst_lost_periods.cpp DEPS dispatch stations wire base)
 cohort_add_test(tst_track_out LABEL unit SOURCES tst_track_out.cpp DEPS dispatch stations wire base)
 cohort_add_test(tst_lot_import LABEL unit SOURCES tst_lot_import.cpp DEPS dispatch stations wire base)
+cohort_add_test(tst_route_edits LABEL unit SOURCES tst_route_edits.cpp DEPS dispatch stations wire base)
+cohort_add_test(tst_side_doors LABEL unit SOURCES tst_side_doors.cpp DEPS dispatch catalog stations wire base)
 cohort_add_test(tst_private_routes LABEL unit CUT SOURCES tst_private_routes.cpp DEPS dispatch stations wire base)
 cohort_add_test(tst_manual_forecast LABEL unit SOURCES tst_manual_forecast.cpp DEPS planning plant_fab dispatch stations wire base)
 cohort_use_optimized_book(tests-unit-dispatch)

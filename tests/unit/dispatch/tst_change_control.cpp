@@ -257,7 +257,7 @@ class TstChangeControl : public QObject {
       const Applied applied = plant.apply(ChangeModel{line_with("ce")}, 1000);
       const bool is_strict = model != models[0];
       QCOMPARE(applied.refused.has_value(), is_strict);
-      QCOMPARE(applied.edition_warning.contains("queue-time limit"), !is_strict);
+      QCOMPARE(applied.warning.contains("queue-time limit"), !is_strict);
       QCOMPARE(plant.book().model == model, is_strict);
     }
   }

@@ -285,15 +285,15 @@ class TstDerivedRules : public QObject {
     QCOMPARE(note_kinds(line.lot("L")), "hold correction correction waiver waiver ");
   }
 
-  void matchSteps_prefersLabelsToRecipes() {
+  void matchSteps_ofLevel5_prefersLabelsToRecipes() {
     const PlantModel model = litho_model();
     stations::Route from{"route", {0, 0, 2}, {}};
     stations::Route to{"route", {0, 0, 1}, {}};
     using Matches = std::vector<std::uint16_t>;
-    QCOMPARE(match_steps(model, from, model, to), (Matches{0, 1, 2, 0, 4}));
+    QCOMPARE(stations::level5::match_steps(model, from, model, to), (Matches{0, 1, 2, 0, 4}));
     from.operations = {"10", "20", "30"};
     to.operations = {"20", "25", "10"};
-    QCOMPARE(match_steps(model, from, model, to), (Matches{0, 3, 1, 0, 4}));
+    QCOMPARE(stations::level5::match_steps(model, from, model, to), (Matches{0, 3, 1, 0, 4}));
   }
 
   void dedicationOfAPerson_outlastsTheSourceStep() {

@@ -116,6 +116,7 @@ const std::map<std::string, std::string> kMatrix = {
     {"scheduling merge", "-oe-a"},
     {"scheduling rework", "--e-a"},
     {"scheduling change-route", "--e-a"},
+    {"scheduling update-routes", "--e-a"},
     {"scheduling edit-route", "--e-a"},
     {"scheduling start", "-oe-a"},
     {"scheduling skip-step", "--e-a"},

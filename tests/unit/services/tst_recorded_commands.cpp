@@ -331,6 +331,9 @@ void add_scheduling(std::vector<Row>& rows) {
   add({UseLevel{2}, lot.front(), HoldLot{"A1", "look"}, OrderFailed{1, true, "busy"},
        ChangeModel{edited}},
       ChangeRoute{"A1", 2, "new process"}, {"step: 1 -> 2", "route: *"});
+  add({UseLevel{kNewestLevel}, lot.front(), HoldLot{"A1", "look"}, OrderFailed{1, true, "busy"},
+       ChangeModel{edited}},
+      UpdateRoutes{"new process"}, {"on earlier route versions: *"});
   add({lot.front(), OrderFailed{1, false, "lost"}}, ResolveLot{"A1", true, "seen"}, {"holds: *"});
   add(held, SplitLot{"A1", 0, "A1b", "test", {3, 4}}, {"wafers in slots: *", "new lots: - -> A1b"});
   std::vector<Command> split = held;

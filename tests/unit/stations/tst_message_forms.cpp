@@ -192,6 +192,7 @@ class TstMessageForms : public QObject {
   }
 
   void numbers_areReadInAnyForm() {
+    QVERIFY(stations::number_in(test::sml_item("<F4 405.1>")) == 405.1);
     for (const char* const sml : {"<F4 12.5>", "<L <L <F8 12.5>>>", "<A ' +1.25E1' 0x0D>",
                                   "<L <A '12.5'>>", "<F4 12.5 3>"}) {
       QVERIFY2(stations::number_in(test::sml_item(sml)) == 12.5, sml);

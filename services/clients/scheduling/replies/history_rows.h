@@ -88,12 +88,14 @@ struct DetailsRow {
   std::string recipe_version = {};
   std::string user = {};  ///< The user who tracked out, skipped or resolved, or wrote the note.
   std::vector<Material> materials = {};
-  std::string started_by = {};  ///< The user who tracked the lot in.
+  std::string started_by = {};       ///< The user who tracked the lot in.
+  std::string content_version = {};  ///< Checksum of the recipe, variant and instructions.
   bool operator==(const DetailsRow&) const = default;
   static void fields(auto& io, auto& x) {
     io.unless_default("operation", x.operation), io.unless_default("recipe", x.recipe);
     io.unless_default("recipe_version", x.recipe_version), io.unless_default("user", x.user);
     io.unless_default("materials", x.materials), io.unless_default("started_by", x.started_by);
+    io.unless_default("content_version", x.content_version);
   }
 };
 

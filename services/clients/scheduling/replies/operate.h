@@ -131,6 +131,9 @@ struct LotStep : QueuedLot {
   /// End of that step, if a tool has reported it or its track-out was undone.
   std::optional<std::int64_t> ended_ms;
   std::vector<Value> void_values;  ///< The values of the track-out that was undone.
+  /// The step's planned duration, if it would now end far earlier or later than that.
+  std::optional<std::int64_t> missed_plan_ms;
+  bool track_out_resolves = false;  ///< True if the track-out must say that it resolves the step.
 
   static void fields(auto& io, auto& x) {
     QueuedLot::fields(io, x);
@@ -141,6 +144,8 @@ struct LotStep : QueuedLot {
     io.unless_default("undoable_operation", x.undoable_operation);
     io("last_batches", x.last_batches), io.each("other_job_lots", "name", x.other_job_lots);
     io("started_ms", x.started_ms), io("ended_ms", x.ended_ms), io("void_values", x.void_values);
+    io("missed_plan_ms", x.missed_plan_ms);
+    io.unless_default("track_out_resolves", x.track_out_resolves);
   }
 };
 

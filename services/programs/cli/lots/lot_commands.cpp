@@ -1,13 +1,13 @@
 /// lots: what they are, and what they wait for.
 #include <algorithm>
 
+#include "platform/base/shell_quote.h"
 #include "services/programs/cli/commands.h"
 #include "services/programs/cli/lots/lot_history.h"
 #include "services/programs/cli/lots/lot_lookup.h"
 #include "services/programs/cli/lots/next_step.h"
 #include "services/programs/cli/lots/scheduling_calls.h"
 #include "services/programs/cli/option_rules.h"
-#include "services/programs/cli/shell_quote.h"
 
 namespace cohort::cli {
 
@@ -114,7 +114,8 @@ void print_lot(const Context& context, const scheduling::LotDetail& lot) {
                         ", started at " + plant_cell(lot.released_ms)));
   if (!lot.route.empty()) {
     context.line(harmless("route: " + calendar().with_dates(lot.route) +
-                          "; use cohort lots change-route to move the lot to the current version"));
+                          "; use cohort lots change-route to move the lot to the current version, "
+                          "or cohort lots update-routes for all lots"));
   }
   print_lot_status(context, lot);
   print_process_rules(context, lot);

@@ -74,6 +74,11 @@ Columns<StepRow> step_columns(const std::vector<StepRow>& steps) {
   add_detail("OP", [](const StepRow& s) { return cell(s.details.operation); });
   add_detail("RECIPE", [](const StepRow& s) { return cell(s.details.recipe); });
   add_detail("VERSION", [](const StepRow& s) { return cell(s.details.recipe_version); });
+  add_detail("CONTENT", [](const StepRow& s) {
+    const auto& details = s.details;
+    return cell(details.content_version == details.recipe_version ? std::string()
+                                                                  : details.content_version);
+  });
   columns.emplace_back("STATION", [](const StepRow& s) {
     return s.is_skipped() ? std::string("(skipped)") : s.station;
   });

@@ -21,6 +21,10 @@ task::Task<Exit> show_for_lot(Context context, typename Answer::Question questio
   const Result<Answer> answer = co_await scheduling::ask<Answer>(context.process(), question);
   if (answer) {
     context.json ? context.line(wire::to_message(*answer).to_json()) : print(context, *answer);
+    if constexpr (requires { answer->lost_periods; }) {
+      if (auto allowed = warn_about(context, answer->lost_periods); !allowed)
+        co_return failed(context, allowed.error(), false);
+    }
     co_return Exit::kOk;
   }
   Result<std::string> lot = std::unexpected(answer.error());

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
+#include "platform/base/shell_quote.h"
 #include "services/programs/cli/printer.h"
-#include "services/programs/cli/shell_quote.h"
 #include "services/programs/cli/words.h"
 
 namespace cohort::cli {

@@ -7,10 +7,10 @@
 #include <cctype>
 #include <memory>
 
+#include "platform/base/shell_quote.h"
 #include "platform/config/files.h"
 #include "services/planning/plant_sheets/plant_template.h"
 #include "services/programs/cli/plant_file/retention_estimate.h"
-#include "services/programs/cli/shell_quote.h"
 
 namespace cohort::cli {
 

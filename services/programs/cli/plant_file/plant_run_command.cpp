@@ -11,16 +11,17 @@
 #include <vector>
 
 #include "platform/base/editions.h"
+#include "platform/base/shell_quote.h"
 #include "platform/client/adapters/host.h"
 #include "platform/config/version.h"
 #include "services/clients/remote_execution/api.h"
 #include "services/clients/scheduling/api.h"
 #include "services/plant_book/rules/recovery.h"
 #include "services/programs/cli/invocation.h"
+#include "services/programs/cli/local_plant.h"
 #include "services/programs/cli/plant_file/data_commands.h"
 #include "services/programs/cli/plant_file/first_commands.h"
 #include "services/programs/cli/plant_file/site_supervisor.h"
-#include "services/programs/cli/shell_quote.h"
 #include "stations/config/fab_file.h"
 
 namespace cohort::cli {
@@ -201,6 +202,8 @@ Exit run_plant_on_this_host(const std::filesystem::path& path, bool json, Printe
     printer.problem(fmt::format("cannot run {}: {}", path.string(), obstacle));
     return Exit::kUsage;
   }
+  if (const std::string moved = describe_move_to_service(*plant); !moved.empty())
+    printer.warning(moved);
   if (const auto warning = config::quick_build_warning(plant->stations.size()))
     printer.problem(*warning);
   if (plant->backup) {

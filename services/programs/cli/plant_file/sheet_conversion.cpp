@@ -5,13 +5,13 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "platform/base/shell_quote.h"
 #include "platform/config/files.h"
 #include "services/planning/plant_sheets/converter.h"
 #include "services/planning/simulation/tables/folder.h"
 #include "services/programs/cli/plant_file/first_commands.h"
 #include "services/programs/cli/plant_file/plant_new_command.h"
 #include "services/programs/cli/plant_file/retention_estimate.h"
-#include "services/programs/cli/shell_quote.h"
 
 namespace cohort::cli {
 namespace {

@@ -1,6 +1,6 @@
 #include "services/running/scheduling/driver/requests.h"
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cmath>
@@ -18,6 +18,7 @@
 #include "services/plant_book/types/limits.h"
 #include "stations/job_request.h"
 #include "stations/model/recipe_text.h"
+#include "stations/notation/tool_value.h"
 
 namespace cohort::services::scheduling {
 
@@ -41,6 +42,17 @@ std::vector<stations::LotCarrier> carriers_at(const dispatch::Book& book,
     carriers.back().port = dispatch::port_of(station, lot);
   }
   return carriers;
+}
+
+void add_wafer_ids(const dispatch::Book& book, stations::Job& job) {
+  for (std::size_t index = 0; index < job.lots.size(); ++index) {
+    const dispatch::Lot* const lot = book.lot(job.lots[index]);
+    for (const dispatch::Wafer& wafer :
+         lot == nullptr ? std::vector<dispatch::Wafer>() : lot->wafers) {
+      if (const std::string_view id = lot->ids.find(wafer); !id.empty())
+        job.carriers[index].wafer_ids[wafer.slot] = id;
+    }
+  }
 }
 
 /// "T1:2" is load port 2 of "T1"; empty: the lot has none there.
@@ -105,6 +117,33 @@ dispatch::HoldLot automatic_hold(const dispatch::Book& book, const dispatch::Ord
   dispatch::HoldLot hold{lot, std::move(reason)};
   if (book.rules().has(feature::kHoldKinds)) hold.cause = {kind, order.station};
   return hold;
+}
+
+/// Holds the lots whose wafers the tool's reports contradict.
+void add_stray_wafer_holds(const dispatch::Book& book, const dispatch::Order& order,
+                           const station_service::OrderResult& result,
+                           std::vector<dispatch::HoldLot>& holds) {
+  if (result.stray_wafers.empty() || !book.orders.contains(order.id)) return;
+  std::map<std::int64_t, std::string> known;
+  for (const auto& [name, lot] : book.active) {
+    for (const dispatch::WaferId& wafer : lot.ids.wafers) {
+      known[static_cast<std::int64_t>(stations::digest_wafer_id(wafer.id))] =
+          fmt::format("{} of lot {}", wafer.id, name);
+    }
+  }
+  for (const std::string& lot : order.lots) {
+    std::set<std::string> wafers;
+    for (const auto& [owner, digest] : result.stray_wafers) {
+      if (!owner.empty() && owner != lot) continue;
+      wafers.insert(known.contains(digest) ? known.at(digest) : "an unknown ID");
+    }
+    if (wafers.empty()) continue;
+    const std::string reason =
+        fmt::format("wrong or misplaced wafers in job {}; check the box. {} reported {}", order.id,
+                    order.station, fmt::join(wafers, ", "));
+    holds.push_back(automatic_hold(book, order, dispatch::HoldKind::kSuspectWafers, lot,
+                                   cut_text(reason, dispatch::limits::kReasonBytes)));
+  }
 }
 
 /// Adds the holds that a book without feature::kWaferValues cannot derive from the job's mean.
@@ -227,7 +266,8 @@ station_service::Order request_of(const dispatch::Book& book, const dispatch::Or
   if (is_step) {
     request.recipe_text = approved_text(book, order.recipe);
     if (book.rules().has(feature::kNamedValues)) {
-      stations::request_quantities(planned_measurements(book, order), request);
+      stations::request_quantities(planned_measurements(book, order), request,
+                                   book.rules().has(feature::kWaferIdentity));
       const bool may_sample = book.family_of(station).kind == stations::EquipmentKind::kMetrology;
       request.wafer_check = may_sample ? stations::WaferCheck::kSample : stations::WaferCheck::kAll;
     }
@@ -241,6 +281,7 @@ station_service::Order request_of(const dispatch::Book& book, const dispatch::Or
   if (is_step || book.rules().has(feature::kMovedCarriers)) {
     request.carriers = carriers_at(book, station, request.lots);
   }
+  if (is_step && book.rules().has(feature::kWaferIdentity)) add_wafer_ids(book, request);
   if (const auto& ports = order.track_in.ports; ports.size() == request.carriers.size()) {
     for (std::size_t lot = 0; lot < ports.size(); ++lot) request.carriers[lot].port = ports[lot];
   }
@@ -288,6 +329,7 @@ std::vector<dispatch::HoldLot> holds_for_suspects(const dispatch::Book& book,
 std::vector<dispatch::HoldLot> holds_after(const dispatch::Book& book, const dispatch::Order& order,
                                            const station_service::OrderResult& result) {
   std::vector<dispatch::HoldLot> holds = holds_for_suspects(book, order, result);
+  add_stray_wafer_holds(book, order, result, holds);
   if (!book.rules().has(feature::kWaferValues)) add_value_holds(book, order, result, holds);
   if (order.start.state != dispatch::StartState::kUntracked) return holds;
   if (!result.hold || !book.orders.contains(order.id)) return holds;

@@ -86,7 +86,8 @@ std::string name_of_command(const client::Message& message) {
 Author author_of(const dispatch::Book& book, const client::Message& change) {
   if (!book.rules().has(feature::kCompleteHistory)) return {};
   return {cut_text(change.text("who"), dispatch::limits::kNameBytes),
-          !change.has(operators::kEngineerField) || change.flag(operators::kEngineerField)};
+          !change.has(operators::kEngineerField) || change.flag(operators::kEngineerField),
+          book.rules().has(feature::kPastRestrictions) && change.flag(operators::kTwoPersonField)};
 }
 
 }  // namespace
@@ -296,6 +297,7 @@ client::Message SchedulingService::apply_outside_command(const client::Message& 
   }
   client::Message posting = news::command_done(kGroup, change, answer);
   posting.erase(operators::kEngineerField);
+  posting.erase(operators::kTwoPersonField);
   publisher_.publish({news::kCommandDone, std::move(posting)});
   return answer;
 }
@@ -351,11 +353,13 @@ client::Message SchedulingService::execute(const dispatch::Command& command,
   publisher_.follow();
   const std::optional<dispatch::Order> before = order_named(state_.book().book(), command);
   const std::size_t route_versions = state_.book().book().earlier_routes.size();
+  const std::size_t kept_recipes = state_.book().book().lots_with_kept_recipe.size();
   const bool is_idle_tick = std::holds_alternative<dispatch::Tick>(command) &&
                             state_.is_real_time() &&
                             state_.book().next_tick().value_or(at_ms + 1) > at_ms;
   const dispatch::Applied applied = state_.apply(command, at_ms, author);
   if (state_.book().book().earlier_routes.size() != route_versions ||
+      state_.book().book().lots_with_kept_recipe.size() != kept_recipes ||
       std::holds_alternative<dispatch::EditRoute>(command)) {
     model_reply_.reset();
   }

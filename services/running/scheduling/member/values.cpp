@@ -97,6 +97,14 @@ struct Describe {
     return lot_and_route(command.lot);
   }
   Values operator()(const dispatch::EditRoute& command) const { return lot_and_route(command.lot); }
+  Values operator()(const dispatch::UpdateRoutes&) const {
+    std::vector<std::string> lots;
+    for (const auto& [id, each] : book.active) {
+      if (each.route != 0) lots.push_back(id);
+    }
+    return Values().set("on earlier route versions",
+                        lots.empty() ? "none" : dispatch::lots_text(lots));
+  }
   Values lot_and_route(const std::string& id) const {
     Values values = lot(id);
     const auto found = book.active.find(id);

@@ -406,7 +406,7 @@ Message accepted(const dispatch::Applied& applied) {
     wire::FieldWriter(answer).each("lots", "name", applied.released);
   }
   if (!applied.notice.empty()) answer.set("notice", applied.notice);
-  if (!applied.edition_warning.empty()) answer.set("warning", applied.edition_warning);
+  if (!applied.warning.empty()) answer.set("warning", applied.warning);
   Message::List may_start;
   for (const dispatch::Order& order : applied.may_start) {
     Message& row = may_start.emplace_back();

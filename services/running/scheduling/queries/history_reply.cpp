@@ -46,6 +46,7 @@ std::size_t encoded_size_of(const auto& row) {
 
 DetailsRow to_details_row(const dispatch::StepDetails& details) {
   DetailsRow row{details.operation, details.recipe, details.recipe_version, details.user};
+  row.content_version = details.content_version;
   for (const dispatch::Material& material : details.materials) {
     row.materials.push_back(
         {std::string(dispatch::to_string(material.kind)), material.name, material.substance});

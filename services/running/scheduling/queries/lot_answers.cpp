@@ -140,11 +140,12 @@ Result<Lot> find_lot(const LotSources& sources, const std::string& name) {
 
 PlannedValueRow to_planned_value_row(const stations::PlannedMeasurement& planned, const Lot& lot) {
   const stations::Measurement& quantity = planned.quantity;
-  PlannedValueRow row{.name = quantity.name,
-                      .unit = quantity.unit,
-                      .target = planned.target,
-                      .wafers = static_cast<std::int64_t>(dispatch::required_wafers(planned, lot)),
-                      .sites = planned.sites};
+  PlannedValueRow row{
+      .name = quantity.name,
+      .unit = quantity.unit,
+      .target = planned.target,
+      .wafers = static_cast<std::int64_t>(planned.required_wafers(lot.wafers.size())),
+      .sites = planned.sites};
   if (quantity.is_pass_fail()) return row;
   row.low = quantity.low_limit();
   row.high = quantity.high_limit();

@@ -213,6 +213,9 @@ void add_open_step(const Book& book, const Lot& lot, LotStep& answer) {
   if (open == book.manual.open_steps.end()) return;
   answer.started_ms = open->second.started_ms;
   answer.ended_ms = open->second.ended_ms;
+  if (dispatch::has_unusual_duration(book, lot))
+    answer.missed_plan_ms = book.recipe_of(lot).process_ms;
+  answer.track_out_resolves = lot.order == 0 && book.rules().has(strict::kNoSideDoors);
   const dispatch::StepRecord* const record = find_undone_record(book, lot);
   if (record == nullptr) return;
   for (const dispatch::QuantityValues& quantity : record->quantities) {

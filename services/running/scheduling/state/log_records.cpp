@@ -17,6 +17,7 @@ Result<void> replay_command(wire::Decoder& in, SchedulingState& state) {
   const ByteView encoded = in.bytes(limits::kSnapshotFrameBytes);
   Author author;
   if (in.left() > 0) wire::ByteReader{in}(author.user, author.may_waive);
+  if (in.left() > 0) wire::ByteReader{in}(author.has_two_person_rule);
   if (const Result<void> finished = in.finish(); !finished) return finished;
   const Result<dispatch::Command> command = dispatch::decode_command(encoded);
   if (!command) return std::unexpected(command.error());
@@ -46,6 +47,7 @@ Bytes encode_command_record(const SchedulingState& state, const dispatch::Comman
   wire::ByteWriter{out}(RecordKind::kCommand, state.position(), at_ms);
   out.bytes(dispatch::encode_command(command));
   if (author != Author()) wire::ByteWriter{out}(author.user, author.may_waive);
+  if (author.has_two_person_rule) wire::ByteWriter{out}(author.has_two_person_rule);
   return out.take();
 }
 

@@ -59,8 +59,8 @@ dispatch::Applied SchedulingState::apply(const dispatch::Command& command,
                                          dispatch::PlantTime at_ms, const Author& author) {
   position_.position += 1;
   const auto calendar = restart_info_ ? restart_info_->clock() : std::nullopt;
-  dispatch::Applied applied =
-      book_.apply(command, at_ms, {author.user, calendar, author.may_waive});
+  dispatch::Applied applied = book_.apply(
+      command, at_ms, {author.user, calendar, author.may_waive, author.has_two_person_rule});
   std::ranges::move(applied.archived, std::back_inserter(archived_));
   applied.archived.clear();
   if (restart_info_ && !applied.refused && std::holds_alternative<dispatch::ChangeModel>(command)) {

@@ -37,6 +37,7 @@ struct LogTail {
 struct Author {
   std::string user = {};
   bool may_waive = true;
+  bool has_two_person_rule = false;
   bool operator==(const Author&) const = default;
 };
 

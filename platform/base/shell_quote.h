@@ -5,7 +5,7 @@
 #include <cctype>
 #include <string>
 
-namespace cohort::cli {
+namespace cohort {
 
 /// Quotes an argument if the shell would otherwise misread it.
 inline std::string shell_quote(const std::string& text) {
@@ -18,4 +18,4 @@ inline std::string shell_quote(const std::string& text) {
   return quoted + "'";
 }
 
-}  // namespace cohort::cli
+}  // namespace cohort
