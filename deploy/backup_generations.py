@@ -108,7 +108,7 @@ def choose_generation(folder: Path, plant_name: str | None) -> Path:
     rivals = [each for at, each in enumerate(good)
               if each is not newest and not any(supersedes(later.manifest, each.manifest) for later in good[at + 1:])]
     if rivals:
-        reason = "lacks records that an earlier one has" if newest.is_good else "is damaged"
+        reason = "lacks records that an earlier one has, as after a restore, reset or accepted loss" if newest.is_good else "is damaged"
         choices = "".join(f"\n  {each.path}" for each in [*rivals, newest])
-        raise DeployError(f"the newest backup {reason}. Name the one to restore:{choices}")
+        raise DeployError(f"the newest backup {reason}. Name the one to restore; the last is the plant as it ran most recently:{choices}")
     return newest.path

@@ -3,6 +3,7 @@ import argparse
 import contextlib
 import json
 import os
+import shlex
 import shutil
 import sqlite3
 import subprocess
@@ -93,8 +94,8 @@ def restore(options: Namespace) -> Table:
             give_to(Path(PLANT).stat(), folder)  # The user cohort may have another ID than on the old machine.
         start_service(local_host(plant), options.cohort)
     else:
-        report(f"start the plant with: cohort plant run {plant.path}")
-    report("if the plant is paused, run: cohort plant resume --reason TEXT")
+        report(f"start the plant with: cohort plant run {shlex.quote(str(plant.path))}")
+    report("a plant with an edition starts paused; to go on, run: cohort plant resume --reason TEXT")
     report("then enter the later steps from the travelers, and close the period that the alarm names")
     return {"restored": str(generation), "config": str(plant.path)}
 
@@ -128,7 +129,7 @@ def request_empty_start(plant: Plant, reason: str, cohort: str) -> None:
     if is_service(plant.path):
         start_service(host, cohort)
     else:
-        report(f"start the plant with: cohort plant run {plant.path}")
+        report(f"start the plant with: cohort plant run {shlex.quote(str(plant.path))}")
 
 
 def reset(options: Namespace) -> Table:

@@ -290,8 +290,6 @@ def replace_data(host: Host, outcome: str) -> None:
 
 def restore_on_this_machine(plant: Plant, backups: dict[int, SiteBackup], has_moved: bool) -> None:
     host = plant.hosts[0]
-    if host.is_running():
-        raise DeployError(f"the plant {plant.name} is still running; stop it first")
     unpack_on_all_hosts(plant, backups)
     replace_data(host, "restored")
     if has_moved:
@@ -303,6 +301,8 @@ def restore_backup(plant: Plant, folder: Path, empty_sites: list[int]) -> None:
     """Replaces the data of all sites and leaves them stopped. Keeps their previous data."""
     if not set(empty_sites) < {host.number for host in plant.hosts}:
         raise UsageError(f"--empty-site must name sites in {plant.path}, and leave at least one to restore")
+    if isinstance(plant.hosts[0], LocalHost) and plant.hosts[0].is_running():
+        raise DeployError(f"the plant {plant.name} is still running; stop it first")
     backups, has_moved = verify_backup(plant, folder, [host for host in plant.hosts if host.number not in empty_sites])
     manifest = read_manifest_file(folder)
     if "created" in manifest:

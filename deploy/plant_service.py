@@ -46,7 +46,9 @@ def prepare_backup_folder(host: LocalHost, folder: Path) -> None:
     if folder.is_relative_to(DATA):
         raise UsageError(f"{folder} is inside the plant's data folder; choose a folder on another disk")
     quoted = shlex.quote(str(folder))
-    host.run(f"create {folder}", f"[ -d {quoted} ] || install -d -m 0700 -o cohort -g cohort {quoted}")
+    # The root of a newly mounted disk is empty, and belongs to root.
+    if not folder.exists() or all(entry.name == "lost+found" for entry in folder.iterdir()):
+        host.run(f"create {folder}", f"install -d -m 0700 -o cohort -g cohort {quoted}")
     if host.try_run(f"runuser -u cohort -- test -w {quoted}") is None:
         raise DeployError(f"the user cohort cannot write to {folder}; name a new folder outside /home with --backup-to, "
                           f"or run: chown -R cohort {quoted}")
@@ -91,7 +93,7 @@ def install_service(plant: Plant, backups: Path | None, cohort: str) -> None:
         # Otherwise the old plant file would start a second plant with the same lots.
         kept = source.run("set the old data aside", script_for(source, REPLACE))
         report(f"moved the data to {DATA}; the old copy is in {kept}")
-    report(f"from now on, the plant file is {PLANT}")
+    report(f"from now on, the plant file is {PLANT}; if you have set COHORT_CONFIG, unset it")
     start_service(host, cohort)
     if subprocess.run(["runuser", "-u", "cohort", "--", cohort, "--config", PLANT, "plant", "backup"], stdout=2, cwd="/", check=False).returncode:
         raise DeployError("the plant is running, but its first backup has failed")

@@ -61,7 +61,7 @@ PAGES = {
 FOLDER = "/usr/share/doc/cohort"
 #: Patterns for source-tree paths, and their installed equivalents.
 NAMES = (
-    (r'(?m)^export PATH="\$PWD/build/(?:quick|release)/bin:\$PATH".*\n', ""),
+    (r'(?m)^ *export PATH="\$PWD/build/(?:quick|release)/bin:\$PATH".*\n', ""),
     (r' PATH="\$PWD/build/(?:quick|release)/bin:\$PATH"', ""),
     (r"\bdeploy/(accounts|certificates|demo|hosts)\b", r"cohort-\1"),
     (r"\bbuild/(?:quick|release)/bin/", ""),

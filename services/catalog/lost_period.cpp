@@ -15,7 +15,8 @@ bool LostPeriod::affects(std::optional<WallTime> first, std::optional<WallTime> 
 
 std::string LostPeriod::describe() const {
   const std::string start = from.ns == 0 ? "the plant's first start" : format_utc_seconds(from);
-  const std::string remedy = fmt::format("then run: cohort plant close-period {}", number);
+  const std::string remedy =
+      fmt::format("then run: cohort plant close-period {} --reason TEXT", number);
   if (cause == loss::kClock) {
     return fmt::format(
         "the clock was set back from {} to {}, so some entries have wrong dates. Check them, {}",

@@ -41,9 +41,11 @@ def try_line_service(first: PlantHost, empty: PlantHost, package: str) -> None:
     await_success(first, "cohort --config line.toml lots list")
     must(first, "cohort --config line.toml lots start Diode --lot L1 && systemctl stop trial")
 
+    must(first, f"mkdir -p '{BACKUPS}'")
     must(first, f"cohort plant install line.toml --backup-to '{BACKUPS}'")
     require_lots(first, "L1")
     must(first, "! timeout 20 cohort plant run line.toml")
+    must(first, "cohort --config line.toml lots list 2>&1 | grep 'installed as a service'")
     must(first, "cohort lots start Diode --lot L2 && cohort plant backup && cohort lots start Diode --lot L3")
     first.power_off()
     first.power_on()

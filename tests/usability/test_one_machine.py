@@ -3,6 +3,7 @@
 Method: follows docs/guide/one-machine.md on real processes. Usage: test_one_machine.py PROGRAM_FOLDER [TEST...]"""
 import json
 import os
+import re
 import shutil
 import signal
 import subprocess
@@ -17,7 +18,7 @@ from process_plant import enter_own_network, until  # noqa: E402
 
 PROJECT = Path(__file__).resolve().parents[2]
 REPORTS = ("lots trace --station WET-1", "lots traveler L1 --html t.html", "report", "shift --from 1h", "audit export", "record export r.jsonl --from 1h",
-           "history export h.csv")
+           "history export h.csv", "lots show L1", "audit verify")
 
 
 class OneMachineTest(unittest.TestCase):
@@ -45,7 +46,8 @@ class OneMachineTest(unittest.TestCase):
         plant.must("lots cancel OLD --reason unused")
         self.assertIn("same disk", plant.must("plant backup"))
         plant.process("L1", "20")
-        self.assertIn("still running", plant.must("plant restore", 1))
+        plant.must("lots start Diode --lot NEW")
+        self.assertRegex(plant.must("plant restore", 1), "^[^\n]*still running")
         plant.shut_down()
         self.assertIn("restoring the backup of 20", plant.must("plant restore"))
         self.start()
@@ -63,6 +65,12 @@ class OneMachineTest(unittest.TestCase):
         self.assertIn("paused", plant.must("plant close-period 1 --reason early", 1))
         plant.must("plant resume --reason checked")
         plant.process("L1", "20")
+        self.assertIn(text, plant.must("lots trace --material R-LOST", 1))
+        paper_time = "{}T{}Z".format(*re.findall(r"([\d-]+) ([\d:]+) UTC", text)[1])
+        plant.must("lots start Diode --lot NEW")
+        self.assertIn("before the lot's previous entry", plant.must("lots track-in NEW --station WET-1 --op 10 --at 2020-01-01T00:00:00Z --reason paper", 1))
+        plant.must(f"lots track-in NEW --station WET-1 --op 10 --at {paper_time} --reason paper")
+        plant.must(f"lots track-out NEW --op 10 --at {paper_time} --reason paper")
         self.restart()
         self.assertIn(text, plant.output)
         plant.must("plant close-period 1 --reason entered")

@@ -168,14 +168,15 @@ CalendarUse calendar_use_of(const CLI::App& app) {
 /// the other reports get their lost periods with the data.
 std::optional<std::pair<std::string, std::string>> reported_range_of(const CLI::App& command) {
   constexpr auto kReports = std::to_array<std::string_view>(
-      {"cohort audit export", "cohort charts plot", "cohort history compare",
-       "cohort history export", "cohort history runs", "cohort lots compare",
-       "cohort record export", "cohort record list"});
+      {"cohort audit export", "cohort audit verify", "cohort record at", "cohort charts plot",
+       "cohort history compare", "cohort history export", "cohort history runs",
+       "cohort lots compare", "cohort record export", "cohort record list"});
   if (std::ranges::count(kReports, path_of(command)) == 0) return std::nullopt;
   const auto value_of = [&command](const char* name) {
     const CLI::Option* const option = command.get_option_no_throw(name);
     return option == nullptr || option->empty() ? std::string() : option->results().back();
   };
+  if (const std::string time = value_of("TIME"); !time.empty()) return std::pair(time, time);
   return std::pair(value_of("--from"), value_of("--to"));
 }
 

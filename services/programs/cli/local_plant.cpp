@@ -22,6 +22,21 @@ bool is_own_regular_file(const std::filesystem::path& path) {
 
 }  // namespace
 
+std::string describe_move_to_service(const config::PlantFile& plant) {
+  const auto installed = config::read_plant_file(kInstalledPlantFile);
+  const SiteId site = plant.sites.front().number;
+  std::error_code ignored;
+  if (!installed || installed->plant.name != plant.plant.name ||
+      installed->plant.data_directory == plant.plant.data_directory ||
+      !std::filesystem::exists(config::site_directory(plant, site), ignored) ||
+      std::filesystem::exists(config::database_path(plant, site), ignored))
+    return {};
+  return fmt::format(
+      "this plant has been installed as a service, and its file is now {}; leave out --config, and "
+      "unset COHORT_CONFIG",
+      kInstalledPlantFile);
+}
+
 Result<std::filesystem::path> find_local_plant(const std::filesystem::path& folder) {
   const auto installed = config::read_plant_file(kInstalledPlantFile);
   const bool has_service = installed && config::is_one_machine_plant(*installed);
@@ -35,9 +50,8 @@ Result<std::filesystem::path> find_local_plant(const std::filesystem::path& fold
     if (!plant || !config::is_one_machine_plant(*plant)) continue;
     std::error_code ignored;
     const SiteId site = plant->sites.front().number;
-    const bool has_moved = has_service && installed->plant.name == plant->plant.name &&
-                           !std::filesystem::exists(config::database_path(*plant, site), ignored);
-    if (!has_moved && std::filesystem::exists(config::site_directory(*plant, site), ignored))
+    if (describe_move_to_service(*plant).empty() &&
+        std::filesystem::exists(config::site_directory(*plant, site), ignored))
       names.insert(path.filename().string());
   }
   if (names.size() == 1) return (folder / *names.begin()).lexically_normal();

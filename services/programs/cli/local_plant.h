@@ -14,4 +14,8 @@ namespace cohort::cli {
 /// Errors: kInvalidArgument if there is none, kRefused if there are several. Blocks: for the files.
 Result<std::filesystem::path> find_local_plant(const std::filesystem::path& folder);
 
+/// Returns advice if `cohort plant install` has moved the plant's data away, or else an empty text.
+/// Requires: a plant on one machine. Blocks: for the files.
+std::string describe_move_to_service(const config::PlantFile& plant);
+
 }  // namespace cohort::cli

@@ -111,11 +111,15 @@ Exit show_recall(const Context& context, const scheduling::Recall& recall) {
 }
 
 /// Fails if a name in the filter is unknown, so that a typo cannot pass for an all-clear.
-Result<void> check_traced_names(const scheduling::Trace& trace) {
+Result<void> check_traced_names(const Context& context, scheduling::Trace trace) {
   for (const scheduling::Trace::Warning& warning : trace.warnings) {
     if (warning.kind != scheduling::Trace::kNameUnknown || !trace.wafers.empty()) continue;
-    return make_error(Errc::kRefused, "no wafers found: " + warning.text,
-                      services::catalog::cause::kNameUnknown);
+    const std::string text = "no wafers found: " + warning.text;
+    // The name may have been used in a lost period.
+    std::erase_if(trace.warnings,
+                  [](const auto& each) { return each.kind == scheduling::Trace::kNameUnknown; });
+    print_trace_warnings(context, trace);
+    return make_error(Errc::kRefused, text, services::catalog::cause::kNameUnknown);
   }
   return {};
 }
@@ -127,14 +131,14 @@ task::Task<Exit> trace_lots(Context context, TraceOptions options) {
     const auto recall = co_await scheduling::hold_traced(context.process(), options.filter,
                                                          options.reason, person, options.timeout);
     if (!recall) co_return failed_at(context, scheduling::kGroup, recall.error(), true);
-    if (const auto known = check_traced_names(recall->trace); !known) {
+    if (const auto known = check_traced_names(context, recall->trace); !known) {
       co_return failed(context, known.error(), false);
     }
     co_return show_recall(context, *recall);
   }
   auto trace = co_await scheduling::trace_all(context.process(), options.filter, options.timeout);
   if (!trace) co_return failed_at(context, scheduling::kGroup, trace.error(), false);
-  if (const auto known = check_traced_names(*trace); !known) {
+  if (const auto known = check_traced_names(context, *trace); !known) {
     co_return failed(context, known.error(), false);
   }
   if (options.hold) co_return show_recall(context, preview_recall(std::move(*trace)));

@@ -162,6 +162,11 @@ task::Task<HttpResponse> MesGateway::list_runs(Call call) {
   if (found->is_total_partial) reply.set("partial_total", true);
   if (found->expired_before.ns > 0) reply.set("expired_before_ns", found->expired_before.ns);
   if (found->loss) reply.set("loss", wire::to_message(*found->loss));
+  const auto periods = co_await scheduling::ask_lost_periods(process_);
+  Message::List lost;
+  for (const auto& period : catalog::select_periods(periods, query.after, query.to))
+    lost.push_back(wire::to_message(period));
+  if (!lost.empty()) reply.set("lost_periods", std::move(lost));
   co_return described(call.operation, 200, reply);
 }
 
