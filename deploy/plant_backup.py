@@ -185,12 +185,12 @@ def create_backup(plant: Plant, folder: Path, previous: Path | None, layout: str
     configuration = {file.name: file.content for file in plant.named_files() if file.content is not None}
     manifest: Table = {"plant": plant.name, "plant_file": str(plant.path.absolute()), "created": time.strftime("%Y-%m-%d %H:%M:%S UTC", time.gmtime()),
                        "addresses": addresses_of(plant.table), "sha256": {}, "commits": {}, "damaged": []}
-    previous = previous or folder
-    if read_manifest_file(previous).get("damaged"):
-        previous = folder / "none"
+    base = previous or folder
+    if read_manifest_file(base).get("damaged"):
+        base = folder / "none"
     with tempfile.TemporaryDirectory(prefix=".incomplete-", dir=folder) as temporary:
         staging = Path(temporary)
-        saved = for_each(plant.hosts, lambda host: save_site(host, staging, previous, is_incremental, manifest))
+        saved = for_each(plant.hosts, lambda host: save_site(host, staging, base, is_incremental, manifest))
         if not saved:
             raise DeployError("no host was backed up")
         if reason := find_reason_to_keep(folder, manifest, saved != plant.hosts):

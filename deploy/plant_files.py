@@ -53,7 +53,7 @@ def parse_toml(path: Path) -> Table:
 def validate(path: Path, table: Table) -> list[str]:
     """Runs `cohort plant check` and returns its warnings. Without that program, checks only the keys that deployment relies on."""
     built = [file for preset in ("quick", "release") if (file := Path(__file__).resolve().parents[1] / f"build/{preset}/bin/cohort").exists()]
-    if program := max(built, key=os.path.getmtime, default=None) or shutil.which("cohort"):
+    if program := str(max(built, key=os.path.getmtime)) if built else shutil.which("cohort"):
         checked = subprocess.run([program, "plant", "check", path], capture_output=True, errors="replace", check=False)
         if checked.returncode != 0:
             raise UsageError(checked.stderr.strip() or f"{program} plant check failed with status {checked.returncode}")

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "platform/base/time.h"
+#include "services/catalog/lost_period.h"
 
 namespace cohort::services::shift {
 

@@ -165,8 +165,8 @@ void update_past_restrictions(Book& book, const PlantModel& model) {
   for (const Succession& each : successions) {
     if (!follows_edits || !each.is_edited || !changed.insert(each.after).second) continue;
     const std::string text =
-        fmt::format("it has been edited since; until then it had recipe {}{}", each.before->name,
-                    each.old_mask.empty() ? "" : " and mask " + each.old_mask);
+        fmt::format("its work, tools or supplies have been edited since; it had recipe {}{}",
+                    each.before->name, each.old_mask.empty() ? "" : " and mask " + each.old_mask);
     remember_restriction(book, each.after->family, {0, book.now_ms, text, each.after->name, true});
   }
 }

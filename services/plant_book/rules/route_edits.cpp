@@ -241,9 +241,8 @@ bool needs_mask_decision(const Book& book, const Lot& lot) {
   const StepMatches matches = match_to_current(book, lot);
   return std::ranges::any_of(route.step_specs, [&](const auto& entry) {
     const auto& [step, spec] = entry;
-    if (step < first_remaining_step(route, lot) || spec.mask.empty() ||
-        spec.edit != stations::StepEdit::kNone)
-      return false;
+    // A step that the lot has passed counts too, because a rework can repeat it.
+    if (spec.mask.empty() || spec.edit != stations::StepEdit::kNone) return false;
     if (matches[step] != 0) return spec.mask != current.spec_at(matches[step]).mask;
     return std::ranges::none_of(
         current.step_specs, [&spec](const auto& each) { return each.second.mask == spec.mask; });
@@ -274,11 +273,11 @@ RouteGap find_route_gap(const Book& book, const Lot& lot) {
               rule == current.rule_at(operation) &&
               (step == running || route.steps[step - 1U] == current.steps[operation - 1U]);
   }
-  if (needs_mask_decision(book, lot)) return RouteGap::kMask;
   // A new limit may start at a step that the lot has passed, and that has no match.
   const bool has_lost_step = std::ranges::count(std::span(matches).first(first), 0) > 1;
   if (has_lost_step && !has_same_limits_ahead(route, current, matches, first))
     return RouteGap::kContent;
+  if (needs_mask_decision(book, lot)) return RouteGap::kMask;
   if (!is_in_sequence) return RouteGap::kSequence;
   return is_same ? RouteGap::kNone : RouteGap::kContent;
 }

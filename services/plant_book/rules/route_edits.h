@@ -37,7 +37,7 @@ RouteGap find_route_gap(const Book& book, const Lot& lot);
 /// operation. Errors: kRefused if there is no such step, or if that is unclear.
 Result<std::uint16_t> find_equivalent_step(const Book& book, const Lot& lot);
 
-/// Returns true if the lot's wafers may be patterned, and a mask ahead of it has been replaced.
+/// Returns true if the lot's wafers may be patterned, and one of its masks has been replaced.
 bool needs_mask_decision(const Book& book, const Lot& lot);
 
 }  // namespace cohort::services::dispatch

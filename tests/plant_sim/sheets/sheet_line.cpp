@@ -123,6 +123,7 @@ void SheetLine::start_lot() {
   dispatch::ReleaseLots start{Flows::product_name(lot.flow), 1, lot.id};
   start.options.wafers = static_cast<std::uint32_t>(lot.scribes.size());
   std::vector<std::string> ids;
+  ids.reserve(lot.scribes.size());
   for (const std::string& scribe : lot.scribes)
     ids.push_back(fmt::format("{}={}", ids.size() + 1, scribe));
   start.wafer_ids = services::catalog::join_list(ids);

@@ -168,6 +168,18 @@ class TstRouteEdits : public QObject {
     QCOMPARE(enter_oxidation(line, 20 * kPlantMinute), "late-entry ");
   }
 
+  void newMask_ofAPassedStep_isTheEngineersChoice() {
+    stations::PlantModel model = strict_model();
+    model.routes.front().step_specs[1].mask = "marks";
+    ManualLine line = cleaned_line(model);
+    model.routes.front().step_specs[1].mask = "marks-b";
+    const auto preview = consequence_of(line.plant, ChangeModel{model}, line.now);
+    QVERIFY(preview.value().contains("lot L will keep the old masks"));
+    QCOMPARE(line.apply(ChangeModel{model}), "ok");
+    QVERIFY(line.apply(UpdateRoutes{"new marks"}) != "ok");
+    QCOMPARE(line.apply(UpdateRoutes{"new marks", /*takes_new_masks=*/true}), "ok");
+  }
+
   void editThatStrandsADedicatedLot_namesIt() {
     ManualLine line = cleaned_line();
     QCOMPARE(line.apply(DedicateLot{"L", 3, "WET-2", "trial"}), "ok");

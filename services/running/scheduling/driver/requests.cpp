@@ -47,8 +47,8 @@ std::vector<stations::LotCarrier> carriers_at(const dispatch::Book& book,
 void add_wafer_ids(const dispatch::Book& book, stations::Job& job) {
   for (std::size_t index = 0; index < job.lots.size(); ++index) {
     const dispatch::Lot* const lot = book.lot(job.lots[index]);
-    for (const dispatch::Wafer& wafer :
-         lot == nullptr ? std::vector<dispatch::Wafer>() : lot->wafers) {
+    if (lot == nullptr) continue;
+    for (const dispatch::Wafer& wafer : lot->wafers) {
       if (const std::string_view id = lot->ids.find(wafer); !id.empty())
         job.carriers[index].wafer_ids[wafer.slot] = id;
     }
