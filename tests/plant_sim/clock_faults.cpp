@@ -34,16 +34,21 @@ void Faults::restart_with_clock_error(Duration error) {
     later(millis(500), [this, site] { cluster_.power_on(site); });
   }
   context_.clock_error = error;
+  judge_.end_expired_shelves();
+}
+
+void Faults::check_due_dates(const std::map<std::string, WallTime>& before) {
+  for (const auto& [name, date] : due_dates(cluster_.state())) {
+    const auto known = before.find(name);
+    if (known == before.end()) continue;
+    if (std::chrono::abs(Duration(date.ns - known->second.ns)) > kDateTolerance)
+      context_.fail("dates", "the due date of lot {} has moved with the clock", name);
+  }
 }
 
 void Faults::end_clock_fault(const std::map<std::string, WallTime>& before) {
   const auto check = [=, this] {
-    for (const auto& [name, date] : due_dates(cluster_.state())) {
-      const auto known = before.find(name);
-      if (known == before.end()) continue;
-      if (std::chrono::abs(Duration(date.ns - known->second.ns)) > kDateTolerance)
-        context_.fail("dates", "the due date of lot {} has moved with the clock", name);
-    }
+    check_due_dates(before);
     end_data_fault();
   };
   when([this] { return cluster_.is_complete(); }, check);
@@ -63,6 +68,7 @@ bool Faults::set_clocks_ahead(Random& random) {
     judge_.end_expired_shelves();
     later(length, [=, this] {
       judge_.end_expired_shelves();
+      if (cluster_.live_state() != nullptr) check_due_dates(before);
       if (restarts) restart_with_clock_error({});
       context_.clock_error = {};
       expect_lost_period(services::catalog::loss::kClock, {});

@@ -230,6 +230,10 @@ void CommandJudge::check(const dispatch::Book& book) {
     if (!promise.is_kept || is_pending(promise.subject) || promise.is_kept(book)) {
       confirmation.failed_checks = 0;
     } else if (++confirmation.failed_checks == kMaxFailedChecks) {
+      for (const auto& [name, lot] : book.active) {
+        if (promise.subject == "lot " + name)
+          context_.trace("lot {} is at step {} of pass {}", name, lot.step, lot.pass);
+      }
       context_.fail("confirmed", "{} was confirmed at {} ms, but is not in effect",
                     confirmation.command, to_millis(confirmation.at));
     }

@@ -62,6 +62,7 @@ class Faults {
   bool set_clocks_ahead(Random& random);
   bool boot_with_dead_battery(Random& random);
   void restart_with_clock_error(Duration error);
+  void check_due_dates(const std::map<std::string, WallTime>& before);
   /// Ends a clock fault once the plant is up, and checks that the due dates are still `before`.
   void end_clock_fault(const std::map<std::string, WallTime>& before);
   /// Checks that the plant, once it is up, has an open period of this cause from `since` until now.

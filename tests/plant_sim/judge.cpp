@@ -128,6 +128,7 @@ void Judge::expect_file_alarm() {
 }
 
 void Judge::on_alarms(const services::alarms::Alarms& alarms, Duration asked_at) {
+  end_expired_shelves();
   for (const services::alarms::AlarmRow& row : alarms.alarms) {
     expected_alarms_.erase(row.alarm);
     if (row.alarm == "plant.restored") lost_jobs_.clear();

@@ -51,10 +51,13 @@ class Judge {
     shelved_[alarm] = {context_.now(), until};
     end_expired_shelves();
   }
-  /// Call this when the clock has jumped, because it may be set back again.
+  /// A shelf ends at its time, or when the clock is set back so far that it would last more than
+  /// twelve hours. Call this whenever the clock jumps.
   void end_expired_shelves() {
-    std::erase_if(shelved_,
-                  [this](const auto& each) { return each.second.until <= context_.wall_now(); });
+    std::erase_if(shelved_, [this](const auto& each) {
+      const Duration left(each.second.until.ns - context_.wall_now().ns);
+      return left <= Duration(0) || left > std::chrono::hours(12);
+    });
   }
   void on_unshelve(const std::string& alarm) { shelved_.erase(alarm); }
   void on_alarms(const services::alarms::Alarms& alarms, Duration asked_at);

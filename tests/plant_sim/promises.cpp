@@ -21,6 +21,11 @@ double calendar_shift_ms(const stations::PlantClock& from, const stations::Plant
   return (wall_ms * to.factor()) + static_cast<double>(to.plant_start() - from.plant_start());
 }
 
+bool was_clock_set_back(const Book& book) {
+  return std::ranges::count(book.recovery.lost_periods, services::catalog::loss::kClock,
+                            &services::catalog::LostPeriod::cause) > 0;
+}
+
 struct PromiseBuilder {
   const Book& before;
   const wire::Message& answer;
@@ -38,16 +43,18 @@ struct PromiseBuilder {
   /// Expects the lot to keep its due date, which moves in plant time if the clock is set.
   void expect_due(const std::string& name,
                   const std::function<dispatch::PlantTime(const Lot&)>& due_ms) {
-    promises.push_back({"lot " + name, [=, calendar = before.origin.clock](const Book& book) {
-                          if (!book.active.contains(name)) return true;
-                          const Lot& lot = book.active.at(name);
-                          const auto error_ms = static_cast<double>(lot.due_ms - due_ms(lot));
-                          if (error_ms == 0 || !calendar || !book.origin.clock)
-                            return error_ms == 0;
-                          const double shift_ms = calendar_shift_ms(*calendar, *book.origin.clock);
-                          return std::abs(error_ms - shift_ms) <
-                                 std::min(std::abs(shift_ms), 2'000 * calendar->factor());
-                        }});
+    promises.push_back(
+        {"lot " + name, [=, calendar = before.origin.clock](const Book& book) {
+           if (!book.active.contains(name)) return true;
+           const Lot& lot = book.active.at(name);
+           const auto error_ms = static_cast<double>(lot.due_ms - due_ms(lot));
+           if (error_ms == 0 || !calendar || !book.origin.clock) return error_ms == 0;
+           const double shift_ms = calendar_shift_ms(*calendar, *book.origin.clock);
+           // A jump and its correction cancel out, except for their rounding.
+           const double slack_ms = 2'000 * calendar->factor();
+           return std::abs(error_ms - shift_ms) <
+                  (was_clock_set_back(book) ? slack_ms : std::min(std::abs(shift_ms), slack_ms));
+         }});
   }
   void expect_ended(const std::string& name) {
     promises.push_back({"", [=](const Book& book) { return !book.active.contains(name); },

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <bit>
 
-#include "platform/base/instrument.h"
 #include "platform/base/limits.h"
 #include "platform/wire/message_fields.h"
 #include "services/clients/station_service/protocol.h"
@@ -22,8 +21,7 @@ constexpr std::size_t kPortBytes = limits::kNameBytes + 4;  ///< "T1:2"
 /// Orders without permits may reach members of release 0.2, which must decide alike.
 std::size_t max_lots_of(const Order& order) {
   constexpr std::size_t kMaxLotsBelowLevel4 = 16;
-  return order.needs_permit && !COHORT_MUTANT("order_takes_16_lots") ? kLotsPerOrder
-                                                                     : kMaxLotsBelowLevel4;
+  return order.needs_permit ? kLotsPerOrder : kMaxLotsBelowLevel4;
 }
 
 Result<Order> wrong(std::string_view field, std::string_view allowed) {

@@ -76,6 +76,19 @@ struct Bay {
 class TstJobStarts : public QObject {
   Q_OBJECT
  private slots:
+  /// The job was for another lot, and the other tool of the family has lost its records.
+  void lostStep_thatAnotherToolMayHaveRun_namesNoTool() {
+    stations::PlantModel model = services::dispatch::manual_line::manual_model();
+    model.stations[0].is_manual = model.stations[1].is_manual = false;
+    services::dispatch::manual_line::ManualLine line(model);
+    line.start("L");
+    line.apply(BeginRecovery{2});
+    line.apply(ReconcileTool{"WET-1", true, 1, 1, {{"L", 0, 1, "PARENT", "WET-1"}}});
+    line.apply(ReconcileTool{"WET-2", false});
+    QCOMPARE(line.apply(ResolveLot{"L", true, "the wafers are clean"}), "ok");
+    QVERIFY(!line.lot("L").history.at(0).station.starts_with("WET"));
+  }
+
   void stallAlarm_advisesBypassingTheStocker_byTheObstaclesCause() {
     const auto names_stocker = [](std::uint32_t level, const char* reason, const char* cause) {
       Bay bay(level);
@@ -346,3 +359,4 @@ class TstJobStarts : public QObject {
 
 QTEST_GUILESS_MAIN(TstJobStarts)
 #include "tst_job_starts.moc"
+#include "unit/dispatch/manual_line.h"
