@@ -11,6 +11,7 @@
 #include "services/running/scheduling/driver/requests.h"
 #include "services/running/scheduling/queries/answers.h"
 #include "stations/station_words.h"
+#include "unit/dispatch/manual_line.h"
 #include "unit/stations/mini_fab.h"
 
 using namespace cohort;
@@ -359,4 +360,3 @@ class TstJobStarts : public QObject {
 
 QTEST_GUILESS_MAIN(TstJobStarts)
 #include "tst_job_starts.moc"
-#include "unit/dispatch/manual_line.h"
