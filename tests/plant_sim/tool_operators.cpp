@@ -255,6 +255,8 @@ void ToolOperators::track_out(Box& box, const Lot& lot, PhysicalJob* job) {
       command.at_ms = end_ms;
       command.reason = kLateReason;
     }
+    command.resolves = lot.order == 0 && lot.serial % 2 == 0 && context_.scenario.has("edition") &&
+                       !context_.scenario.has("two-person");
     if (try_typo(box, lot, *job, command)) return;
   }
   const OnAnswer on_answer = [=, this, position = position_of(lot)](const auto& answer) {

@@ -48,10 +48,31 @@ std::string find_tool_without_records(const Book& book, const Lot& lot) {
   std::string tool = find_tool_for(book, lot, ToolCheck::kRecordsMissing);
   const Recovery& recovery = book.recovery;
   if (!tool.empty() || !recovery.unverified.contains(lot.id) || book.is_done(lot)) return tool;
-  const auto found = std::ranges::find_if(recovery.switched_tools, [&](const std::string& name) {
-    return book.station(name)->family == book.recipe_of(lot).family;
+  std::set<std::string> tools = recovery.switched_tools;
+  if (const auto earlier = recovery.earlier_doubts.find(lot.id);
+      earlier != recovery.earlier_doubts.end())
+    tools.insert(earlier->second.begin(), earlier->second.end());
+  const auto found = std::ranges::find_if(tools, [&](const std::string& name) {
+    const BookStation* const station = book.station(name);
+    return station != nullptr && station->family == book.recipe_of(lot).family;
   });
-  return found == recovery.switched_tools.end() ? "" : *found;
+  return found == tools.end() ? "" : *found;
+}
+
+/// Keeps the doubts of the lots that have not reached a tool with missing records yet. The next
+/// check of that tool finds nothing wrong, because it starts from the tool's new records.
+void keep_earlier_doubts(Book& book) {
+  if (!book.rules().has(feature::kLostPeriods) || COHORT_MUTANT("second_restart_ends_doubt"))
+    return;
+  Recovery& recovery = book.recovery;
+  std::erase_if(recovery.earlier_doubts,
+                [&book](const auto& entry) { return !book.active.contains(entry.first); });
+  for (const auto& [name, tool] : recovery.tools) {
+    if (tool.check != ToolCheck::kRecordsMissing) continue;
+    for (const std::string& id : recovery.unverified) {
+      if (book.active.contains(id)) recovery.earlier_doubts[id].insert(name);
+    }
+  }
 }
 
 /// Returns true if a tool other than `tool` may have run the lot's next step during the lost
@@ -227,6 +248,7 @@ Result<void> carry_out(Change& change, const BeginRecovery& begin) {
   recovery.life = begin.life;
   if (COHORT_MUTANT("restore_not_reconciled")) return {};
   if (!has_unverified_lots(book)) recovery.switched_tools.clear();
+  keep_earlier_doubts(change.book);
   recovery.unverified.clear();
   for (const auto& [id, lot] : book.active) {
     // Skip lots whose names are too long. Stations reject such names, so these lots cannot have
@@ -380,6 +402,7 @@ void hold_if_in_doubt(Change& change, Lot& lot) {
 
 void mark_verified(Book& book, const std::string& lot) {
   book.recovery.unverified.erase(lot);
+  book.recovery.earlier_doubts.erase(lot);
   std::set<LostStep>& all = book.recovery.lost_steps;
   auto step = all.lower_bound({lot});
   while (step != all.end() && step->lot == lot) step = all.erase(step);
@@ -398,6 +421,9 @@ void update_recovery(Change& change, const Command& command) {
   const auto inherit = [&](const std::string& from, const std::string& to) {
     if (!recovery.unverified.contains(from)) return;
     recovery.unverified.insert(to);
+    if (const auto found = recovery.earlier_doubts.find(from);
+        found != recovery.earlier_doubts.end())
+      recovery.earlier_doubts[to].insert(found->second.begin(), found->second.end());
     std::erase_if(recovery.unverified, [&](const auto& id) { return !book.active.contains(id); });
   };
   if (const auto* split = std::get_if<SplitLot>(&command)) {

@@ -237,6 +237,9 @@ void loss_fields(auto& io, Of<Book> auto& book) {
     each(x.number, x.cause, x.from.ns, x.until.ns, x.closed.ns, x.closed_by, reason(x.reason));
   }));
   io(book.archive.jumped_ms, book.archive.last_jump_ms);
+  io(wire::elements(limits::kLotsInBook, book.recovery.earlier_doubts, [](auto& each, auto& entry) {
+    each(entry.first, at_most(stations::limits::kStations, entry.second));
+  }));
 }
 
 void restriction_fields(auto& io, auto& list) {

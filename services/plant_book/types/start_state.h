@@ -115,6 +115,9 @@ struct Recovery {
   std::set<std::string> switched_tools;
 
   std::vector<catalog::LostPeriod> lost_periods;  ///< With feature::kLostPeriods. Oldest first.
+  /// For each lot that is still unverified from an earlier restart, the tools whose records were
+  /// missing then. Needs feature::kLostPeriods.
+  std::map<std::string, std::set<std::string>> earlier_doubts;
   bool operator==(const Recovery&) const = default;
 };
 void fields(auto& io, wire::Of<Recovery> auto& x) {

@@ -216,6 +216,26 @@ class TstTrackIn : public QObject {
     QCOMPARE(line.holds("L"), "records-lost ");
   }
 
+  void missingRecords_stillHoldALot_afterASecondRestart() {
+    auto model = manual_model();
+    model.stations[2].is_manual = false;
+    ManualLine line(model);
+    line.start("L");
+    line.apply(BeginRecovery{2});
+    QCOMPARE(line.apply(ReconcileTool{"OVEN", /*is_complete=*/false, 5}), "ok");
+    line.start("new");
+    QCOMPARE(line.apply(BeginRecovery{3}), "ok");
+    QCOMPARE(line.apply(ReconcileTool{"OVEN", /*is_complete=*/true, 5}), "ok");
+    for (const char* lot : {"L", "new"}) {
+      TrackIn late = late_track_in("WET-1", "10", 0);
+      late.lot = lot;
+      QCOMPARE(line.apply(late), "ok");
+      QCOMPARE(line.track_out(lot, 1), "ok");
+    }
+    QCOMPARE(line.holds("L"), "records-lost ");
+    QCOMPARE(line.holds("new"), "");
+  }
+
   void afterARestore_nothingStartsUntilThePlantIsResumed() {
     ManualLine line;
     line.start("L");

@@ -83,6 +83,8 @@ class TstMesOperations : public QObject, test::MesGatewayFixture {
       lot = change("L", "clear-dedication", {{"step", 5}, {"reason", "x"}}, 200);
       QVERIFY(!lot.contains("dedications"));
     }
+    post(0, "k", {"L", "rework"}, {{"step", 1}, {"reason", "x"}}, 200);
+    change("L", "skip-step", {{"step", 2}, {"reason", "x"}}, 409);
   }
 
   void comment_isRecordedOnce_andShownWithTheHistory() {

@@ -336,6 +336,18 @@ steps.connect = [{ send = 'S1F13 W <L <A "FAB"> <A "2">>' }, { send = 'S2F41 W <
     QCOMPARE(bench.commands, "");
   }
 
+  void deliveredJob_withoutPort_isRefusedInTheEdition() {
+    for (const bool is_strict : {false, true}) {
+      ToolBench bench(kPortOnlyEvents);
+      bench.profile.job.needs_known_port = is_strict;
+      bench.job.carriers[0].port = 0;
+      bench.connect();
+      bench.emit_event(1, {{11, "<U1 1>"}});
+      bench.start();
+      QCOMPARE(bench.outcome, is_strict ? "refused" : "started");
+    }
+  }
+
   void fluidMoveProfile_knowsVendorCodes() {
     ToolBench bench(shipped_profile("nordson-fluidmove"));
     bench.event_after["PP-SELECT"] = 3720;

@@ -1,6 +1,7 @@
 #include "services/running/gateways/mes/repeats.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include "platform/base/instrument.h"
 #include "platform/wire/history.h"
@@ -74,9 +75,11 @@ struct IsSoAlready {
     return may_be_own_lot() && lot.parent == split.lot && has_same_size;
   }
   bool operator()(const dispatch::SkipStep& skip) const {
-    return lot.step != skip.step && std::ranges::any_of(lot.history, [&skip](const auto& done) {
-             return done.step == skip.step && done.skip_reason == skip.reason;
-           });
+    // After a rework to an earlier step, the skip is no longer in place.
+    const auto newest_first = lot.history | std::views::reverse;
+    const auto last = std::ranges::find(newest_first, skip.step, &scheduling::StepRow::step);
+    return lot.step != skip.step && last != newest_first.end() &&
+           last->skip_reason == skip.reason && last->pass.value_or(0) == lot.pass;
   }
   bool operator()(const dispatch::DedicateLot& dedicate) const {
     const auto known = std::ranges::find(lot.dedications, std::int64_t{dedicate.step},
