@@ -38,9 +38,17 @@ void Faults::restart_with_clock_error(Duration error) {
 }
 
 void Faults::check_due_dates(const std::map<std::string, WallTime>& before) {
+  // A merge gives a lot the earliest due date of its parts.
+  std::map<std::string, WallTime> expected = before;
+  for (const auto& [name, date] : before) {
+    const dispatch::Lot* lot = cluster_.book().lot(name);
+    while (lot != nullptr && !lot->into.empty()) lot = cluster_.book().lot(lot->into);
+    if (lot != nullptr && expected.contains(lot->id))
+      expected[lot->id] = std::min(expected[lot->id], date);
+  }
   for (const auto& [name, date] : due_dates(cluster_.state())) {
-    const auto known = before.find(name);
-    if (known == before.end()) continue;
+    const auto known = expected.find(name);
+    if (known == expected.end()) continue;
     if (std::chrono::abs(Duration(date.ns - known->second.ns)) > kDateTolerance)
       context_.fail("dates", "the due date of lot {} has moved with the clock", name);
   }
