@@ -10,7 +10,7 @@ cohort_add_library(sensors LAYER sensors HOT
           store/memory_store.cpp store/memory_store.h modbus/device.cpp modbus/device.h query/questions.h store/reading.cpp store/reading.h
           store/chunk_codec.cpp store/chunk_codec.h store/columns.cpp store/columns.h store/chunk.cpp store/chunk.h
           store/removal.h store/retention.cpp store/retention.h store/slices.cpp store/slices.h store/store.cpp store/store.h store/taken.h query/window.cpp store/withdrawal.h
-          runs/run_pages.h runs/queries.h runs/reference_set.h runs/run.cpp runs/run.h runs/run_record.cpp runs/run_record.h runs/run_search.cpp runs/run_summary.cpp
+          runs/run_pages.h runs/queries.h runs/reference_set.h runs/run.cpp runs/run.h runs/run_record.cpp runs/run_record.h runs/retraction.cpp runs/retraction.h runs/run_search.cpp runs/run_summary.cpp
           store/retention_forecast.cpp store/retention_forecast.h
           runs/stored_statistics.cpp runs/stored_statistics.h protocol/copies.h
   DEPS base wire task aggregate

@@ -46,6 +46,10 @@ inline constexpr StrictRule kKnownCarriers{2027};
 inline constexpr StrictRule kStrictQueueTimes{2027};
 /// Ending a hold or resolving a job needs the same role, reason and approval in every command.
 inline constexpr StrictRule kNoSideDoors{2027};
+/// A finished lot takes holds, and counts as shipped only after `lots ship`.
+inline constexpr StrictRule kShipments{2027};
+/// A track-in is refused if a recall has blocked its batch or mask.
+inline constexpr StrictRule kRecallBlocks{2027};
 
 }  // namespace strict
 

@@ -218,5 +218,8 @@ inline constexpr Feature kOperationIdentity{6};
 inline constexpr Feature kWaferIdentity{6};
 /// Late entries are judged by past restrictions, and queue times survive mistakes.
 inline constexpr Feature kPastRestrictions{6};
+/// Steps can be corrected and closed lots amended. Lots have attributes and shipments, and
+/// materials can be blocked. The sensor history retracts void values.
+inline constexpr Feature kLotRecords{6};
 
 }  // namespace cohort::feature

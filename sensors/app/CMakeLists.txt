@@ -14,7 +14,7 @@ cohort_add_library(modbus_feed LAYER sensors_app
 cohort_add_library(sensors_service LAYER sensors_app
   SOURCES catch_up.cpp catch_up.h copy_pages.cpp copy_pages.h legacy_pages.cpp legacy_pages.h member_requests.cpp run_summarizer.cpp run_summarizer.h
           drop_alarms.cpp drop_alarms.h query_service.cpp query_service.h sensor_capacity.cpp sensor_service.cpp sensor_service.h silence_watch.cpp silence_watch.h
-          retention_watch.cpp retention_watch.h
+          retention_watch.cpp retention_watch.h value_retractor.cpp value_retractor.h
   DEPS base wire task client tools sensors sensors_client sensors_catalogue sensors_intake service_member gate
   EXTERNAL fmt::fmt)
 

@@ -49,6 +49,14 @@ SensorService::SensorService(client::Process& process, Options options, Store& s
                    .wall_now = [this] { return options_.member.wall_now(); },
                    .last_import = [this] { return book_.last_import(); },
                    .log = [this](std::string_view text) { member_.log(text); }}),
+      retractor_(
+          process, store,
+          {.is_in_charge = [this] { return is_whole_ && member_.oldest(); },
+           .send_change =
+               [this](const client::Message& change) {
+                 return changes_.update(seal_.close(services::operators::passed_on(change, {}, 0)));
+               },
+           .log = [this](std::string_view text) { member_.log(text); }}),
       seal_(services::operators::Seal::hashed(options_.member.credentials)),
       book_(store, intake_, [this](const Error& error) { check(std::unexpected(error)); }),
       changes_(process, {.update_entry = protocol::kChange,
@@ -140,6 +148,7 @@ task::Task<Result<void>> SensorService::start() {
   if (!told) co_return std::unexpected(told.error());
   process_.scheduler().spawn(send());
   process_.scheduler().spawn(summarizer_.run(group_));
+  process_.scheduler().spawn(retractor_.run());
   catch_up_.start(group_);
   co_return Result<void>{};
 }
@@ -222,6 +231,7 @@ void SensorService::store_runs(const client::Message& message) {
     if (!stored && member_.oldest()) report_drop(run.station, stored.error().text);
   }
   for (const VoidRun& mark : batch->void_runs) {
+    retractor_.notify();
     const Result<void> stored = void_run(store_, mark);
     if (is_broken(stored)) return check(stored);
     if (!stored && member_.oldest()) report_drop(mark.station, stored.error().text);
@@ -243,7 +253,8 @@ void SensorService::look_at_shares() {
 client::Message SensorService::change(const client::Message& request) {
   const std::int64_t withdrawn = store_.withdrawn();
   client::Message answer = book_.change(request);
-  if (store_.withdrawn() != withdrawn) {
+  // Measurements have no stored statistics.
+  if (store_.withdrawn() != withdrawn && request.text("change") != "retract") {
     summarizer_.invalidate(book_.last_withdrawal(), request.integer("import"));
   }
   return answer;

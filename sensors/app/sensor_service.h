@@ -18,6 +18,7 @@
 #include "sensors/app/retention_watch.h"
 #include "sensors/app/run_summarizer.h"
 #include "sensors/app/silence_watch.h"
+#include "sensors/app/value_retractor.h"
 #include "sensors/intake/catalogue_book.h"
 #include "sensors/intake/outbox.h"
 #include "sensors/protocol/members.h"
@@ -107,6 +108,7 @@ class SensorService {
   QueryService queries_;
   CatchUp catch_up_;
   RunSummarizer summarizer_;
+  ValueRetractor retractor_;
   services::operators::Seal seal_;
   services::operators::Gate gate_;
   CatalogueBook book_;

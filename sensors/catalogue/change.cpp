@@ -64,17 +64,6 @@ Result<void> read_note(const ChangeRequest& request, Event& event) {
   return make_error(Errc::kInvalidArgument, "a correction requires a value");
 }
 
-Result<void> check_stretch(const ReadingRange& stretch) {
-  const bool is_time =
-      stretch.from.ns >= 0 && stretch.from <= stretch.to && stretch.to.ns <= limits::kTimeNs;
-  if (is_time && !stretch.sensor.empty() && stretch.sensor.size() <= cohort::limits::kNameBytes) {
-    return {};
-  }
-  return make_error(
-      Errc::kInvalidArgument,
-      "a range of readings requires a sensor name and a valid time range between 1970 and 2100");
-}
-
 Result<void> read_withdrawal(const ChangeRequest& request, Change& change) {
   change.import = request.import;
   change.event.kind = change.import > 0 ? EventKind::kImport : EventKind::kCorrection;
@@ -140,6 +129,17 @@ Result<void> read_kind(const ChangeRequest& request, Change& change) {
 }
 
 }  // namespace
+
+Result<void> check_stretch(const ReadingRange& stretch) {
+  const bool is_time =
+      stretch.from.ns >= 0 && stretch.from <= stretch.to && stretch.to.ns <= limits::kTimeNs;
+  if (is_time && !stretch.sensor.empty() && stretch.sensor.size() <= cohort::limits::kNameBytes) {
+    return {};
+  }
+  return make_error(
+      Errc::kInvalidArgument,
+      "a range of readings requires a sensor name and a valid time range between 1970 and 2100");
+}
 
 Result<Change> read_change(const wire::Message& message) {
   const auto request = wire::from_message<ChangeRequest>(message);

@@ -39,6 +39,9 @@ struct Change {
   bool is_logged() const { return kind != Kind::kNote; }
 };
 
+/// Checks the name and the times. Errors: kInvalidArgument.
+Result<void> check_stretch(const ReadingRange& stretch);
+
 /// Errors: kInvalidArgument: an unknown change, or one that makes no sense.
 Result<Change> read_change(const wire::Message& message);
 

@@ -38,6 +38,8 @@ void append_wafer_line(const ForwardedReading& forwarded, std::string& lines) {
   append_tag("station", forwarded.sensor->station, lines);
   lines += ' ';
   if (forwarded.reading.usable()) lines += fmt::format("value={},", forwarded.reading.value);
+  // The database keeps the old fields of a point, so a retracted value needs a mark.
+  if (!forwarded.reading.usable()) lines += "void=true,";
   lines += "lot=\"";
   append_escaped(wafer.lot, "\"\\", lines);
   lines += fmt::format("\",step={}i {}\n", wafer.step, forwarded.reading.time.ns);

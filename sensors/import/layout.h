@@ -36,7 +36,11 @@ Layout merge_layouts(Layout base, const Layout& overrides);
 Result<ReadingOptions> parse_layout(const Layout& layout);
 
 /// Parses a layout file. Errors: kInvalidArgument, with `name` and the line of each problem.
-Result<Layout> parse_layout_file(std::string_view text, const std::string& name);
-std::string format_layout_file(const Layout& layout);
+Result<Layout> parse_layout_file(std::string_view text, const std::string& name,
+                                 std::span<const LayoutOption> options = layout_options());
+/// `command` is the one that takes the `options`.
+std::string format_layout_file(const Layout& layout,
+                               std::span<const LayoutOption> options = layout_options(),
+                               std::string_view command = "history import");
 
 }  // namespace cohort::sensors

@@ -69,7 +69,8 @@ std::vector<std::string> read_layout_key(config::TableReader& reader, const Layo
 
 }  // namespace
 
-Result<Layout> parse_layout_file(std::string_view text, const std::string& name) {
+Result<Layout> parse_layout_file(std::string_view text, const std::string& name,
+                                 std::span<const LayoutOption> options) {
   const toml::parse_result parsed = config::parse_toml(text, name);
   if (!parsed) {
     return make_error(Errc::kInvalidArgument, fmt::format("{}:{}: not a valid layout file: {}",
@@ -79,7 +80,7 @@ Result<Layout> parse_layout_file(std::string_view text, const std::string& name)
   config::Faults faults(name);
   config::TableReader reader(parsed.table(), "", faults);
   Layout layout;
-  for (const LayoutOption& option : layout_options()) {
+  for (const LayoutOption& option : options) {
     std::vector<std::string> values = read_layout_key(reader, option);
     if (!values.empty()) layout.emplace(option.name, std::move(values));
   }
@@ -88,9 +89,11 @@ Result<Layout> parse_layout_file(std::string_view text, const std::string& name)
   return layout;
 }
 
-std::string format_layout_file(const Layout& layout) {
-  std::string text = "# Log layout for 'cohort history import --layout'. Each key is an option.\n";
-  for (const LayoutOption& option : layout_options()) {
+std::string format_layout_file(const Layout& layout, std::span<const LayoutOption> options,
+                               std::string_view command) {
+  std::string text =
+      fmt::format("# Log layout for 'cohort {} --layout'. Each key is an option.\n", command);
+  for (const LayoutOption& option : options) {
     const auto found = layout.find(option.name);
     if (found == layout.end() || found->second.empty()) continue;
     std::string value;

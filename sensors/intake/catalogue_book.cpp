@@ -7,6 +7,7 @@
 #include "platform/base/feature_table.h"
 #include "sensors/catalogue/replicated_texts.h"
 #include "sensors/catalogue/values.h"
+#include "sensors/runs/retraction.h"
 #include "sensors/runs/run_record.h"
 #include "sensors/store/removal.h"
 #include "sensors/unit_support.h"
@@ -69,6 +70,9 @@ void CatalogueBook::look_for_breakage(const Result<void>& done) const {
 
 Message CatalogueBook::change(const Message& message) {
   if (ReferenceTable::handles(message)) return references_.apply(message);
+  if (message.text("change") == "retract" &&
+      FeatureSet(message.integer("level")).has(feature::kLotRecords))
+    return retract(message);
   Message answer;
   Result<Change> read = read_change(message);
   Result<void> done = read ? find_sensor(*read) : std::unexpected(read.error());
@@ -86,6 +90,21 @@ Message CatalogueBook::change(const Message& message) {
   if (read->kind == Kind::kImport && read->import > 0) answer.set("import", read->import);
   const bool are_over = had_limits && !limits_.contains(sensor) && read->kind != Kind::kLimits;
   return are_over ? answer.set("limits_over", true) : answer;
+}
+
+Message CatalogueBook::retract(const Message& message) {
+  const auto request = wire::from_message<ChangeRequest>(message);
+  const auto is_valid = [](const ReadingRange& range) { return check_stretch(range).has_value(); };
+  if (!request || request->stretches.size() > limits::kStretches ||
+      !std::ranges::all_of(request->stretches, is_valid))
+    return Message().set("ok", false).set("error", "the retraction is invalid");
+  if (!request->stretches.empty()) {
+    const Withdrawal withdrawal = withdrawals_.withdraw(request->stretches, request->at);
+    intake_.forget(withdrawal);
+    look_for_breakage(store_.withdraw(withdrawal));
+  }
+  look_for_breakage(finish_retraction(store_, *request));
+  return Message().set("ok", true);
 }
 
 /// Puts the store's name of the sensor into the event, and adds the sensor to the store.

@@ -56,6 +56,7 @@ class CatalogueBook {
   Result<void> decode(wire::Decoder& in);
 
  private:
+  wire::Message retract(const wire::Message& message);
   Result<void> find_sensor(Change& change);
   Result<void> apply(Change& change);
   void remember(Change& change);

@@ -26,6 +26,9 @@ namespace cohort::sensors {
 ///   that contain no other readings, the import can be withdrawn and the reply has its number in
 ///   {import}
 /// - "withdraw" {sensor, from, to} or {import}: deletes the readings from all stores
+/// - "retract" {name, station, lot, stretches, plant_ms}: replaces the values of a void run with
+/// bad
+///   readings. Only members send it, with feature::kLotRecords
 ///
 /// "withdraw" and {stretches} require level 2 (docs/protocol/upgrades.md).
 struct ChangeRequest {
@@ -62,8 +65,11 @@ struct ChangeRequest {
   ProcessId importer = {};
   std::vector<ReadingRange> stretches = {};
   std::int64_t import = 0;
+  std::string lot = {};
+  std::int64_t plant_ms = 0;
 
   static void fields(auto& io, auto& x) {
+    io.unless_default("lot", x.lot), io.unless_default("plant_ms", x.plant_ms);
     io("change", x.change), io("at_ns", x.at), io("who", x.who);
     io.unless_default("text", x.text), io.unless_default("reason", x.reason);
     io.unless_default("sensor", x.sensor);

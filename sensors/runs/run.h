@@ -71,15 +71,18 @@ struct Run {
 /// Checks the texts, times and limits of a run. Errors: kInvalidArgument.
 Result<void> check_run(const Run& run);
 
-/// A mark that a run's track-out was undone. Requires feature::kVoidRuns.
+/// A mark that a run's track-out was undone or corrected. Requires feature::kVoidRuns.
 struct VoidRun {
   std::string name;
   std::string station;
   WallTime time;  ///< No earlier than the run's track-out.
+  /// If set, a batch's run stays valid for its other lots. Requires feature::kLotRecords.
+  std::string lot = {};
   bool operator==(const VoidRun&) const = default;
 
   static void fields(auto& io, auto& x) {
-    io("run", x.name), io("station", x.station), io("time_ns", x.time);
+    io("run", x.name), io("station", x.station), io("time_ns", x.time),
+        io.unless_default("lot", x.lot);
   }
 };
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 #include <limits>
+#include <map>
 #include <set>
 
 #include "platform/wire/packed_fields.h"
@@ -21,6 +22,23 @@ constexpr const char* kTombstoneStation = "\twithdrawn";
 /// Event::who of the marks for losses. Their text is "FROM TO", in nanoseconds.
 constexpr const char* kLostMark = "\tlost";
 constexpr const char* kRepairingMark = "\trepairing";
+/// The text of a void mark is "STATION" or "STATION\tLOT". This prefix closes the mark.
+constexpr std::string_view kClosedPrefix = "\tclosed ";
+
+std::string mark_text(const std::string& station, const std::string& lot) {
+  return lot.empty() ? station : station + '\t' + lot;
+}
+
+Result<void> append_void_mark(Store& store, const VoidRun& mark, std::string_view prefix) {
+  const Run named{.name = mark.name, .station = mark.station, .from = mark.time, .to = mark.time};
+  if (auto valid = check_run(named); !valid) return valid;
+  return store.append_event({.from = mark.time,
+                             .to = mark.time,
+                             .kind = kRunRecord,
+                             .station = kTombstoneStation,
+                             .who = mark.name,
+                             .text = std::string(prefix) + mark_text(mark.station, mark.lot)});
+}
 
 /// Encodes a run in hexadecimal, because the event table has only text columns.
 std::string encode(const Run& run) {
@@ -71,14 +89,34 @@ Result<void> withdraw_runs(Store& store, WallTime imported_at, WallTime last) {
 }
 
 Result<void> void_run(Store& store, const VoidRun& mark) {
-  const Run named{.name = mark.name, .station = mark.station, .from = mark.time, .to = mark.time};
-  if (auto valid = check_run(named); !valid) return valid;
-  return store.append_event({.from = mark.time,
-                             .to = mark.time,
-                             .kind = kRunRecord,
-                             .station = kTombstoneStation,
-                             .who = mark.name,
-                             .text = mark.station});
+  return append_void_mark(store, mark, "");
+}
+
+Result<void> close_void_mark(Store& store, const VoidRun& mark) {
+  return append_void_mark(store, mark, kClosedPrefix);
+}
+
+Result<std::vector<VoidRun>> read_open_void_marks(const StoreView& store) {
+  std::map<std::pair<std::string, std::string>, WallTime> marks;
+  std::vector<std::pair<std::string, std::string>> closed;
+  const auto read = store.visit_events(
+      {}, {limits::kTimeNs}, {{kRunRecord}, kTombstoneStation}, [&](Event& mark) {
+        if (mark.text.starts_with(kClosedPrefix)) {
+          closed.emplace_back(mark.text.substr(kClosedPrefix.size()), mark.who);
+        } else if (!mark.text.empty() && !mark.who.starts_with('\t')) {
+          marks.emplace(std::pair(mark.text, mark.who), mark.from);
+        }
+        return true;
+      });
+  if (!read) return std::unexpected(read.error());
+  for (const auto& key : closed) marks.erase(key);
+  std::vector<VoidRun> open;
+  for (const auto& [key, time] : marks) {
+    const auto& [text, name] = key;
+    const std::size_t tab = text.find('\t');
+    open.push_back({name, text.substr(0, tab), time, tab == text.npos ? "" : text.substr(tab + 1)});
+  }
+  return open;
 }
 
 // The record has no duration, because a long one would slow down every search of its volume.
@@ -129,6 +167,21 @@ Result<void> visit_stored_runs(const StoreView& store, WallTime from, WallTime t
   if (marks.size() > kMaxMarks) {
     return make_error(Errc::kLimit, "the period has too many void runs; select a later start");
   }
+  return visit_run_records(store, from, to, std::move(filter), [&](Run& run) {
+    if (marks.empty()) return visitor(run);
+    if (run.imported_at.ns != 0 && marks.contains({"", std::to_string(run.imported_at.ns)}))
+      return true;
+    const auto is_void = [&](const RunLot& lot) {
+      return marks.contains({mark_text(run.station, lot.name), run.name});
+    };
+    run.is_void = is_void({}) || (!run.lots.empty() && std::ranges::all_of(run.lots, is_void));
+    if (!run.is_void) std::erase_if(run.lots, is_void);
+    return visitor(run);
+  });
+}
+
+Result<void> visit_run_records(const StoreView& store, WallTime from, WallTime to,
+                               EventFilter filter, const std::function<bool(Run&)>& visitor) {
   filter.kinds = {kRunRecord};
   Result<void> decoded;
   const auto visited = store.visit_events(from, to, filter, [&](const Event& record) {
@@ -139,11 +192,6 @@ Result<void> visit_stored_runs(const StoreView& store, WallTime from, WallTime t
           Errc::kCorrupt, "the record of run '" + record.who + "' is corrupt: " + run.error().text);
       return false;
     }
-    if (marks.empty()) return visitor(*run);
-    if (run->imported_at.ns != 0 && marks.contains({"", std::to_string(run->imported_at.ns)})) {
-      return true;
-    }
-    run->is_void = marks.contains({run->station, run->name});
     return visitor(*run);
   });
   return visited ? decoded : visited;

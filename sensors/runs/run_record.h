@@ -16,6 +16,10 @@ Result<void> append_run(Store& store, const Run& run);
 Result<void> withdraw_runs(Store& store, WallTime imported_at, WallTime last);
 /// Marks a run as void, even if it has not been stored yet. Errors: as for append_run().
 Result<void> void_run(Store& store, const VoidRun& mark);
+/// Records that the values of a void run are marked as bad. Errors: as for append_run().
+Result<void> close_void_mark(Store& store, const VoidRun& mark);
+/// Returns the void marks that close_void_mark() has not closed. Errors: those of the store.
+Result<std::vector<VoidRun>> read_open_void_marks(const StoreView& store);
 /// Returns a record for a loss, dated at `time`. Requires: `time` is within the loss.
 Event loss_record(const RunLoss& loss, WallTime time);
 /// Returns the losses that end after `after`, including those that are still being repaired. A
@@ -28,6 +32,9 @@ std::vector<std::string> lots_of(const Event& record);
 /// returns false. Of `filter`, only `station`, `lot` and `newest_first` are used. A run that was
 /// reported twice may be visited twice. Errors: kCorrupt, kLimit, and any error of the store.
 Result<void> visit_stored_runs(const StoreView& store, WallTime from, WallTime to,
+                               EventFilter filter, const std::function<bool(Run&)>& visitor);
+/// Like visit_stored_runs(), but ignores all marks.
+Result<void> visit_run_records(const StoreView& store, WallTime from, WallTime to,
                                EventFilter filter, const std::function<bool(Run&)>& visitor);
 /// Returns the runs that overlap [from, to], sorted by track-in. An empty `station` selects all
 /// stations. A run that was reported twice is returned once.

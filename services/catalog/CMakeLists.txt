@@ -1,6 +1,6 @@
 cohort_add_library(catalog LAYER catalog COLD
   SOURCES administration_commands.cpp arguments.cpp arguments.h causes.h command.cpp command.h equipment_commands.cpp facts.cpp facts.h hold_kind.h text_list.h lost_period.cpp lost_period.h lot_commands.cpp manual_hold.h
-    monitoring_commands.cpp pattern.cpp pattern.h released_texts.cpp released_texts.h role.h tables.h tracking_commands.cpp
+    monitoring_commands.cpp pattern.cpp pattern.h released_texts.cpp released_texts.h record_commands.cpp role.h scanned_id.cpp scanned_id.h tables.h tracking_commands.cpp
   DEPS base
   EXTERNAL fmt::fmt)
 

@@ -36,6 +36,7 @@ std::span<const Command> all_commands() {
     Table table;
     describe_lot_commands(table);
     describe_tracking_commands(table);
+    describe_record_commands(table);
     describe_equipment_commands(table);
     describe_monitoring_commands(table);
     describe_administration_commands(table);

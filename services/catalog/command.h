@@ -49,7 +49,7 @@ enum class FieldType : std::uint8_t {
   kChoice,    ///< One of Field::choices.
   kFlag,      ///< "true"; a flag that is not set is absent.
   kSlots,     ///< Carrier slots, such as "3,7".
-  kDate,      ///< A due date, as text for Calendar::parse().
+  kDate,      ///< A deadline, as text for Calendar::parse(). It is sent like kEventTime.
   kList,      ///< Short texts, as a TextList.
   /// The time of a late entry: "now", a time of day today, or a date with a time. The message gets
   /// it as plant time, in a field with the suffix "_ms".

@@ -25,13 +25,14 @@ enum class HoldKind : std::uint8_t {
   kResultOwed,
   kLateEntry,
   kWaferResults,
+  kCorrection,
 };
 
 /// Stable names of the kinds, in declaration order.
 inline constexpr auto kHoldKindNames = std::to_array<std::string_view>(
     {"user", "chart", "out-of-spec", "missing-values", "rework-limit", "queue-time",
      "outcome-unknown", "suspect-wafers", "resist-expired", "lot-name", "recipe-mismatch",
-     "records-lost", "result-owed", "late-entry", "wafer-results"});
+     "records-lost", "result-owed", "late-entry", "wafer-results", "correction"});
 
 constexpr HoldKind last_of(HoldKind) {
   return static_cast<HoldKind>(kHoldKindNames.size() - 1);
@@ -47,7 +48,8 @@ constexpr bool is_quality_hold(HoldKind kind) {
          kind == HoldKind::kMissingValues || kind == HoldKind::kReworkLimit ||
          kind == HoldKind::kQueueTime || kind == HoldKind::kSuspectWafers ||
          kind == HoldKind::kResistExpired || kind == HoldKind::kResultOwed ||
-         kind == HoldKind::kLateEntry || kind == HoldKind::kWaferResults;
+         kind == HoldKind::kLateEntry || kind == HoldKind::kWaferResults ||
+         kind == HoldKind::kCorrection;
 }
 
 /// Origin of the holds that people and their systems place.

@@ -12,6 +12,7 @@ using Table = std::vector<Command>;
 
 void describe_lot_commands(Table& table);
 void describe_tracking_commands(Table& table);
+void describe_record_commands(Table& table);
 void describe_equipment_commands(Table& table);
 void describe_monitoring_commands(Table& table);
 void describe_administration_commands(Table& table);
@@ -85,6 +86,11 @@ inline Field flag_field(std::string_view name, std::string_view option, std::str
 inline Field list_field(std::string_view name, std::string_view option, std::string_view label,
                         std::string_view help, Presence presence = Presence::kOptional) {
   return {name, option, label, help, FieldType::kList, presence};
+}
+
+inline Field attributes_field(Presence presence) {
+  return list_field("attributes", "--attribute", "Attributes",
+                    "KEY=VALUE, such as customer=Acme; repeat for each attribute", presence);
 }
 
 inline Field integer_field(std::string_view name, std::string_view option, std::string_view label,

@@ -92,7 +92,8 @@ void describe_track_out(Table& table) {
                       "reason; required with the actual time, and after an abort"),
                   flag_field("resolve", "--resolve", "Resolve",
                              "request a second person's approval, to complete a step that was "
-                             "aborted or undone")},
+                             "aborted or undone"),
+                  {"source", "--source", "Source", "name and checksum of the values' file"}},
        .action = 54,
        .route = "lots/{lot}/track-out",
        .operation = "trackOutLot"});
@@ -125,7 +126,7 @@ void describe_tracking_corrections(Table& table) {
        .target = Target::kLot,
        .roles = Role::kEngineer,
        .feature = feature::kManualJobs,
-       .summary = "Void a lot's last track-out, for example to correct a value",
+       .summary = "Void a lot's last track-out, if the step was not completed",
        .title = "Undo the track-out of lot {lot}",
        .effect = "The step's record is marked as void. The lot is held until it is tracked out "
                  "again or resolved.",

@@ -28,5 +28,7 @@ cohort_add_library(dispatch LAYER services INSTRUMENTED
     CUT rules/private_routes.cpp rules/private_routes.h rules/private_steps.cpp rules/private_steps.h rules/route_change.h types/route_edit.h
     CUT rules/route_edits.cpp rules/route_edits.h rules/recipe_renames.cpp rules/recipe_renames.h
     rules/late_entries.cpp rules/late_entries.h types/past_restriction.h
+    CUT rules/attributes.cpp rules/attributes.h rules/closed_lots.cpp rules/closed_lots.h rules/corrected_record.cpp rules/corrected_record.h
+    rules/corrections.cpp rules/corrections.h rules/material_rules.cpp rules/material_rules.h types/record_commands.h state/record_fields.h
   DEPS base wire stations catalog dispatch_rules plant_fab
   EXTERNAL fmt::fmt)

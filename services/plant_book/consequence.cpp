@@ -9,9 +9,11 @@
 
 #include "services/plant_book/rules/change_control.h"
 #include "services/plant_book/rules/chart_checks.h"
+#include "services/plant_book/rules/command_scope.h"
 #include "services/plant_book/rules/derived_rules.h"
 #include "services/plant_book/rules/eligibility.h"
 #include "services/plant_book/rules/lot_import.h"
+#include "services/plant_book/rules/material_rules.h"
 #include "services/plant_book/rules/route_edits.h"
 #include "services/plant_book/rules/routes.h"
 #include "services/plant_book/rules/track_in_checks.h"
@@ -333,6 +335,54 @@ std::optional<std::string> describe_new_ids(const Book& before, const Book& afte
   return std::nullopt;
 }
 
+/// Returns the notes that a command has added to a lot, which may be archived.
+std::vector<LotNote> find_new_notes(const Book& before, const Book& after, const Applied& applied,
+                                    const std::string& name) {
+  for (const ArchiveEntry& entry : applied.archived) {
+    const Result<ArchiveContent> content = decode_content(entry.content);
+    const auto* const amended = content ? std::get_if<AmendedLot>(&*content) : nullptr;
+    if (amended != nullptr && amended->lot.id == name) return amended->lot.notes;
+  }
+  const auto count = [](const Lot& lot) { return lot.earlier.notes + lot.notes.size(); };
+  const Lot* const was = before.lot(name);
+  const Lot* const lot = after.lot(name);
+  if (was == nullptr || lot == nullptr) return {};
+  const auto added = std::min(count(*lot) - count(*was), lot->notes.size());
+  return {lot->notes.end() - static_cast<std::ptrdiff_t>(added), lot->notes.end()};
+}
+
+/// Describes a correction, a change to a closed lot, or a material rule. Returns no value for other
+/// commands.
+std::optional<std::string> describe_amendment(const Book& before, const Book& after,
+                                              const Command& command, const Applied& applied) {
+  const auto describe = [&]<typename Part>(const Part& part) -> std::vector<std::string> {
+    if constexpr (OneOf<Part, BlockMaterial, UnblockMaterial, SetMaterialExpiry>) {
+      const bool is_usable =
+          check_material_is_usable(after, part.material, after.now_ms).has_value();
+      return {fmt::format("track-ins with {} will be {}", part.material,
+                          is_usable ? "accepted for now" : "refused")};
+    } else if constexpr (OneOf<Part, CorrectStep, ShipLot, SetAttributes, HoldLot, ReleaseHold,
+                               ScrapWafers>) {
+      if (before.active.contains(part.lot) && OneOf<Part, HoldLot, ReleaseHold, ScrapWafers>)
+        return {};
+      std::vector<std::string> lines;
+      for (const LotNote& note : find_new_notes(before, after, applied, part.lot)) {
+        lines.push_back(fmt::format("the history of lot {} will record the {}: {}", part.lot,
+                                    to_string(note.kind), note.text));
+        if (std::is_same_v<Part, CorrectStep>) break;  // The notice has its holds.
+      }
+      return lines;
+    }
+    return {};
+  };
+  std::vector<std::string> lines = std::visit(describe, command);
+  if (lines.empty()) return std::nullopt;
+  for (const std::string& line : {applied.notice, applied.warning}) {
+    if (!line.empty()) lines.push_back(line);
+  }
+  return fmt::format("{}", fmt::join(lines, "; "));
+}
+
 }  // namespace
 
 std::string place_of(const Lot& lot) {
@@ -349,7 +399,8 @@ bool has_moved_on(const Lot& lot, const std::string& seen) {
   return seen.substr(cut) != now.substr(std::min(now.find(' '), now.size()));
 }
 
-Result<std::string> consequence_of(const PlantBook& book, const Command& command, PlantTime at_ms) {
+Result<std::string> consequence_of(const PlantBook& book, const Command& command, PlantTime at_ms,
+                                   const Bytes& basis) {
   // The effects of time alone are not consequences of the command.
   std::optional<PlantBook> advanced;
   const Origin origin{.user = {}, .clock = book.book().origin.clock};
@@ -363,9 +414,11 @@ Result<std::string> consequence_of(const PlantBook& book, const Command& command
     if (!safe) return std::unexpected(safe.error());
   }
   PlantBook after = before;
+  if (!basis.empty()) after.apply(LoadRecords{basis}, at_ms, origin);
   const Applied applied = after.apply(command, at_ms, origin);
   if (applied.refused) return std::unexpected(*applied.refused);
   if (auto own = describe_new_ids(before.book(), after.book(), command)) return *own;
+  if (auto own = describe_amendment(before.book(), after.book(), command, applied)) return *own;
   std::vector<std::string> lines;
   std::set<std::string> told;
   if (const auto* const moved = std::get_if<ChangeRoute>(&command)) {

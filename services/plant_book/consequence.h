@@ -17,6 +17,8 @@ std::string place_of(const Lot& lot);
 bool has_moved_on(const Lot& lot, const std::string& seen);
 
 /// Errors: the refusal that the command would meet.
-Result<std::string> consequence_of(const PlantBook& book, const Command& command, PlantTime at_ms);
+/// `basis` is an encoded RecordBasis, if the command needs one.
+Result<std::string> consequence_of(const PlantBook& book, const Command& command, PlantTime at_ms,
+                                   const Bytes& basis = {});
 
 }  // namespace cohort::services::dispatch

@@ -8,8 +8,11 @@
 #include "platform/base/instrument.h"
 #include "services/plant_book/queues/planned_clock.h"
 #include "services/plant_book/rules/admission.h"
+#include "services/plant_book/rules/attributes.h"
 #include "services/plant_book/rules/chart_checks.h"
+#include "services/plant_book/rules/closed_lots.h"
 #include "services/plant_book/rules/command_scope.h"
+#include "services/plant_book/rules/corrections.h"
 #include "services/plant_book/rules/eligibility.h"
 #include "services/plant_book/rules/holds.h"
 #include "services/plant_book/rules/load_ports.h"
@@ -19,6 +22,7 @@
 #include "services/plant_book/rules/lot_import.h"
 #include "services/plant_book/rules/lots.h"
 #include "services/plant_book/rules/manual_transport.h"
+#include "services/plant_book/rules/material_rules.h"
 #include "services/plant_book/rules/materials.h"
 #include "services/plant_book/rules/model_change.h"
 #include "services/plant_book/rules/moves.h"
@@ -149,6 +153,8 @@ Applied PlantBook::apply(const Command& command, PlantTime at_ms, const Origin& 
   const auto done =
       std::visit([&change](const auto& part) { return carry_out(change, part); }, command);
   book_.origin.user.clear();
+  if (change.has_amended_records) outdate_bases(book_);
+  if (!std::holds_alternative<LoadRecords>(command)) book_.records.basis.clear();
   if (!done) applied.refused = done.error();
   if (scope_of(command, book_.level).kind == CommandScope::Kind::kPlant) {
     queues_.candidates().mark_all();

@@ -303,6 +303,17 @@ std::string why_held(const Book& book, const Lot& lot) {
   return text;
 }
 
+/// Continues the status of a finished lot.
+std::string shipment_text(const Book& book, const Lot& lot) {
+  if (const std::optional<Shipment>& shipment = lot.facts.shipment) {
+    return fmt::format(", and was shipped at {} to {}", format_book_time(book, shipment->at_ms),
+                       shipment->recipient);
+  }
+  if (is_held_after_finish(lot)) return ", and is on hold: " + hold_text(lot);
+  if (lot.wafers.empty()) return ", and was then scrapped";
+  return lot.facts.awaits_shipment ? ", and has not been shipped" : "";
+}
+
 }  // namespace
 
 std::string why(const PlantBook& plant, const Lot& lot) {
@@ -324,7 +335,8 @@ std::string why(const PlantBook& plant, const Lot& lot) {
       words = why_held(book, lot);
       break;
     case LotState::kFinished:
-      words = fmt::format("finished at {}", format_book_time(book, lot.finished_ms));
+      words = fmt::format("finished at {}", format_book_time(book, lot.finished_ms)) +
+              shipment_text(book, lot);
       break;
     case LotState::kScrapped:
       words = fmt::format("was scrapped at {}: {}", format_book_time(book, lot.finished_ms),

@@ -408,6 +408,7 @@ void JobLedger::confirm_values(Entry& entry, bool is_running) {
   auto ends = std::ranges::count_if(events, is_run_change);
   if (!is_running && ends > 1) {
     entry.may_have_lost_events = true;  // Either run could be the job's.
+    entry.values_before_end = entry.details.values.size();
     return;
   }
   for (const ToolEvent& each : events) {

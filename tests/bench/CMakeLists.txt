@@ -20,6 +20,12 @@ cohort_add_executable(cohort-trace-bench LAYER bench COLD SOURCES trace_bench.cp
   DEPS base wire stations dispatch scheduling lot_archive_file
   EXTERNAL fmt::fmt CLI11::CLI11)
 
+# tests/bench/lot-records runs it.
+cohort_add_executable(cohort-records-bench LAYER bench COLD SOURCES records_bench.cpp
+  DEPS base wire stations dispatch scheduling lot_archive_file lot_reports
+  EXTERNAL fmt::fmt CLI11::CLI11)
+target_include_directories(cohort-records-bench PRIVATE ${PROJECT_SOURCE_DIR}/tests)
+
 # tests/bench/history runs it.
 cohort_add_executable(cohort-history-bench LAYER bench SOURCES history_bench.cpp
   DEPS base aggregate sensors sensors_sqlite

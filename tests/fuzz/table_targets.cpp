@@ -9,6 +9,7 @@
 #include "sensors/import/layout.h"
 #include "sensors/table/line_reader.h"
 #include "services/planning/plant_sheets/converter.h"
+#include "services/programs/cli/records/result_file.h"
 #include "services/programs/cli/wip/wip_sheet.h"
 #include "unit/table_files/sample_workbook.h"
 
@@ -196,6 +197,29 @@ Target wip_sheet() {
                     "A;3;25;2027-01-05 10:00 +01:00;1 d 4 h;31.03.2027\n")}};
 }
 
+void read_results(ByteView bytes) {
+  const auto file = table::TableFile::from_bytes(to_text(bytes), "f");
+  if (!file) return;
+  services::scheduling::LotDetail lot;
+  lot.lot = "L";
+  lot.wafer_slots = {{1, "a"}, {2, "b"}};
+  lot.next_step = {.values = {{"film", "nm"}}, .awaits_track_out = true};
+  for (const sensors::Layout& layout :
+       {sensors::Layout(), {{"name-column", {"A"}}}, {{"column", {"film=B,C"}}}}) {
+    const auto results = cli::read_result_file(*file, layout, lot);
+    if (!results) require(!results.error().text.empty(), "a refusal without a reason");
+    for (const auto& entry : results.value_or(cli::FileResults()).entries)
+      require(entry.slot >= 0 && entry.slot <= 2 && !entry.values.empty(), "values for no wafer");
+  }
+}
+
+Target result_file() {
+  return {"result_file",
+          read_results,
+          {to_bytes("Lot: L\nSlot,Site,Film (nm)\n1,1,10.5\n2,1,9\nMean,,9.75\n"),
+           to_bytes("Item;Wafer;Value;Unit\nfilm;a;1,5;nm\n")}};
+}
+
 /// Converts up to three sheets, separated by form feeds. A fourth part is appended to the result,
 /// as if by a user. Converting the same sheets again must then keep the file as it is.
 void convert_line_sheets(ByteView bytes) {
@@ -239,6 +263,7 @@ void add_table_targets(std::vector<Target>& all) {
   all.push_back(reading_file());
   all.push_back(log_layout());
   all.push_back(wip_sheet());
+  all.push_back(result_file());
   all.push_back(line_sheets());
 }
 

@@ -164,7 +164,8 @@ add_dependencies(tst_console_operator cohortd cohort cohort-news cohort-scheduli
 
 # A scripted operator on the example line.
 add_test(NAME pilot_line COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_pilot_line.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
-set_tests_properties(pilot_line PROPERTIES LABELS lab TIMEOUT 400)
+add_test(NAME lot_records COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_lot_records.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+set_tests_properties(pilot_line lot_records PROPERTIES LABELS lab TIMEOUT 400)
 
 # Twelve everyday jobs on a remote console.
 cohort_add_test(tst_console_workplace LABEL lab GUI SOURCES workstations/tst_console_workplace.cpp

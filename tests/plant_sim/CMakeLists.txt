@@ -76,7 +76,8 @@ add_test(NAME plant_sim_editions COMMAND cohort-plant-sim run --seed 50000001 --
 add_test(NAME plant_sim_mixed COMMAND cohort-plant-sim run --seed 50500009 --count 8 --keep-going)
 add_test(NAME plant_sim_one_host COMMAND cohort-plant-sim run --seed 60000009 --count 12 --keep-going)
 add_test(NAME plant_sim_sheets COMMAND cohort-plant-sim run --with sheets --count 150 --keep-going --coverage)
-set(seed_tests one_host mixed editions wafers sessions manual tool_access seeds upgrades batched rules litho dialects charts records)
+add_test(NAME plant_sim_corrections COMMAND cohort-plant-sim run --with correct --count 12 --keep-going)
+set(seed_tests corrections one_host mixed editions wafers sessions manual tool_access seeds upgrades batched rules litho dialects charts records)
 list(TRANSFORM seed_tests PREPEND plant_sim_)
 # Seeds from 60,500,001 draw from all features (scenario.h).
 add_test(NAME plant_sim_sample COMMAND cohort-plant-sim run --seed 60500001 --count 8 --keep-going)

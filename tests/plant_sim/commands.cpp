@@ -266,6 +266,22 @@ class CommandGenerator {
     }
   }
 
+  void fill(dispatch::CorrectStep& command) {
+    command.lot = recorded_lot();
+    command.step = random_.between<std::uint16_t>(1, 3);
+    command.materials = fmt::format("{}=F{}", kCorrectedSubstance, random_.between(10'000, 99'999));
+    command.reason = reason();
+  }
+  void fill(dispatch::ShipLot& command) {
+    command = {recorded_lot(), rarely() ? "" : new_name("customer ")};
+  }
+  void fill(dispatch::SetAttributes& command) { command = {recorded_lot(), new_name("project=")}; }
+  void fill(dispatch::BlockMaterial& command) { command = {spare_batch(), reason()}; }
+  void fill(dispatch::UnblockMaterial& command) { command = {spare_batch(), reason()}; }
+  void fill(dispatch::SetMaterialExpiry& command) {
+    command = {spare_batch(), book_.now_ms + (random_.between(-2, 2) * stations::kPlantHour)};
+  }
+
   // These four name a step that the lot has left. The tool operators send the valid ones.
   void fill(dispatch::TrackIn& command) {
     const Lot& target = resting_lot();
@@ -353,6 +369,16 @@ class CommandGenerator {
     const dispatch::LotTable& lots = random_.chance(0.2) ? book_.past : book_.active;
     return lots.empty() ? no_lot_ : random_.pick(lots).second;
   }
+
+  /// Picks an active or closed lot, or a name that an archived lot probably has.
+  std::string recorded_lot() {
+    if (random_.chance(0.3))
+      return fmt::format("{}-00{}", name_in(book_.model.products), random_.between(1, 3));
+    if (!book_.past.empty() && random_.chance(0.5)) return random_.pick(book_.past).first;
+    return lot([](const Lot& each) { return history_size(each) > 0; }).id;
+  }
+
+  std::string spare_batch() { return random_.pick({"SPARE-1", "SPARE-2"}); }
 
   const Lot& resting_lot() {
     return lot([](const Lot& each) { return each.order == 0; });

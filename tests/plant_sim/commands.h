@@ -14,6 +14,10 @@ namespace cohort::plant_sim {
 /// unless it handles them all.
 std::vector<std::string> command_names();
 
+/// The substance of the batches that corrections add. No tool uses it, so the checkers can tell a
+/// corrected record from a wrong one.
+inline constexpr const char* kCorrectedSubstance = "<forgotten>";
+
 /// Prefix that turns the plant's name for a wafer into the ID that the simulated fab marks on it.
 inline constexpr std::string_view kWaferMark = "W-";
 

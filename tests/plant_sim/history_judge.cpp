@@ -1,7 +1,10 @@
 #include "tests/plant_sim/history_judge.h"
 
+#include <sstream>
+
 #include "platform/base/feature_table.h"
 #include "services/plant_book/types/hold_facts.h"
+#include "tests/plant_sim/commands.h"
 #include "tests/plant_sim/users.h"
 
 namespace cohort::plant_sim {
@@ -15,7 +18,9 @@ using services::scheduling::LotDetail;
 std::string describe_details(const auto& details) {
   std::string text = fmt::format("{} {} {} {}", details.operation, details.recipe,
                                  details.recipe_version, details.user);
-  for (const auto& material : details.materials) text += " " + material.name;
+  for (const auto& material : details.materials) {
+    if (material.substance != kCorrectedSubstance) text += " " + material.name;
+  }
   return text;
 }
 
@@ -52,6 +57,29 @@ void check_typed_values(Context& context, const Carrier& carrier, const LotDetai
   }
 }
 
+/// Checks that each corrected batch is in the record, unless a later correction has replaced it.
+void check_corrections(Context& context, const LotDetail& lot) {
+  std::set<std::string> expected;
+  for (const LotDetail::Note& note : lot.notes) {
+    std::string id;
+    std::string old;
+    if (note.kind != "amendment") continue;
+    std::istringstream(note.text.substr(note.text.find('>') + 1)) >> id >> old >> old;
+    expected.erase(old.substr(0, old.size() - 1));
+    expected.insert(id);
+    context.count("corrections checked");
+  }
+  std::set<std::string> recorded;
+  for (const LotDetail::Step& step : lot.history) {
+    for (const auto& material : step.details.materials) {
+      if (material.substance == kCorrectedSubstance) recorded.insert(material.name);
+    }
+  }
+  if (recorded != expected)
+    context.fail("history", "lot {} was corrected to {}, but shows {}", lot.lot, expected,
+                 recorded);
+}
+
 }  // namespace
 
 void HistoryJudge::on_start(const PhysicalJob& job, const dispatch::Book& book) {
@@ -79,6 +107,12 @@ void HistoryJudge::on_command(std::uint64_t id, const dispatch::Command& command
     expect({comment->lot, NoteKind::kComment, comment->text});
   if (const auto* hold = std::get_if<dispatch::HoldLot>(&command))
     expect({hold->lot, NoteKind::kHold, hold->reason});
+  if (const auto* fix = std::get_if<dispatch::CorrectStep>(&command))
+    expect({fix->lot, NoteKind::kAmendment, fix->materials.substr(fix->materials.find('=') + 1)});
+  if (const auto* ship = std::get_if<dispatch::ShipLot>(&command))
+    expect({ship->lot, NoteKind::kShipment, ship->recipient});
+  if (const auto* set = std::get_if<dispatch::SetAttributes>(&command))
+    expect({set->lot, NoteKind::kComment, set->attributes});
   const auto* const skip = std::get_if<dispatch::SkipStep>(&command);
   if (skip != nullptr && book.active.contains(skip->lot) &&
       book.route_of(book.active.at(skip->lot)).rework_origin(skip->step) != 0) {
@@ -149,6 +183,9 @@ void HistoryJudge::check_histories(const std::vector<LotDetail>& lots) {
       notes.emplace(notes.size(), describe_note_entry(note.kind, note));
     check_entries(lot.lot, steps_[lot.lot], steps);
     check_entries(lot.lot, notes_[lot.lot], notes);
+    check_corrections(context_, lot);
+    if (lot.shipment && !lot.holds.empty())
+      context_.fail("hold", "lot {} was shipped on hold", lot.lot);
   }
   expect_unfinished_jobs();
   for (const ExpectedNote& expected : expected_) {
@@ -176,7 +213,9 @@ void check_step_details(Context& context, const TrackedWafer& wafer, const Physi
     return context.exempt("history", "the details of a step were lost with the data", wafer.name);
   const std::set<std::string> used = job.materials_of(carrier);
   std::set<std::string> recorded;
-  for (const auto& material : record.details.materials) recorded.insert(material.name);
+  for (const auto& material : record.details.materials) {
+    if (material.substance != kCorrectedSubstance) recorded.insert(material.name);
+  }
   if (!used.empty()) context.count("materials checked");
   if (recorded != used || record.details.recipe != job.job.recipe) {
     context.fail("history", "wafer {} ran {} with {} at step {}, but its record shows {} with {}",

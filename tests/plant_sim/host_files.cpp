@@ -171,7 +171,13 @@ class SimulatedArchive final : public services::scheduling::LotArchive {
   Result<std::optional<dispatch::Lot>> lot(std::uint64_t serial) const override {
     if (files_.archive_damaged) return corrupt();
     const auto all = lots({});
-    return all.contains(serial) ? std::optional(all.at(serial)) : std::nullopt;
+    if (!all.contains(serial)) return std::nullopt;
+    dispatch::Lot lot = all.at(serial);
+    for (const ArchiveEntry& entry : files_.archive) {
+      const auto* amended = std::get_if<dispatch::AmendedLot>(&content_of(entry));
+      if (amended && amended->lot.serial == serial) amended->apply_to(lot);
+    }
+    return lot;
   }
 
   Result<dispatch::ArchivedSteps> earlier_history(std::uint64_t serial) const override {

@@ -261,6 +261,25 @@ struct PromiseBuilder {
                                  job.job.station != command.station;
                         }});
   }
+  void expect_blocked(const std::string& material, bool is_blocked) {
+    promises.push_back({subject, [=](const Book& book) {
+                          const auto rule = book.records.materials.find(material);
+                          return is_blocked == (rule != book.records.materials.end() &&
+                                                !rule->second.reason.empty());
+                        }});
+  }
+  void operator()(const dispatch::BlockMaterial& command) {
+    expect_blocked(command.material, true);
+  }
+  void operator()(const dispatch::UnblockMaterial& command) {
+    expect_blocked(command.material, false);
+  }
+  void operator()(const dispatch::SetMaterialExpiry& command) {
+    promises.push_back({subject, [=](const Book& book) {
+                          const auto rule = book.records.materials.find(command.material);
+                          return rule != book.records.materials.end() && rule->second.expires_ms;
+                        }});
+  }
   void operator()(const auto&) {}
 };
 
@@ -303,6 +322,7 @@ std::vector<std::string> subjects_of(const dispatch::Command& command) {
         if constexpr (requires { each.vehicle; }) add("vehicle", each.vehicle);
         if constexpr (requires { each.reticle; }) add("reticle", each.reticle);
         if constexpr (requires { each.bottle; }) add("bottle", each.bottle);
+        if constexpr (requires { each.material; }) add("material", each.material);
         if constexpr (requires { each.policy; }) add("plant", "policy");
         if constexpr (requires { each.model; }) add("plant", "model");
         if constexpr (std::same_as<Command, dispatch::SetStation>) add("station", each.station);

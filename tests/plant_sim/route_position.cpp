@@ -74,4 +74,20 @@ NextSteps RoutePosition::next_steps() const {
   return search.found;
 }
 
+std::vector<std::uint16_t> remeasured_steps(const services::dispatch::Book& book,
+                                            const services::dispatch::Lot& lot,
+                                            std::uint16_t to_step) {
+  const stations::Route& route = book.route_of(lot);
+  std::vector<std::uint16_t> steps;
+  for (std::uint16_t step = to_step; step > 0 && step < lot.step; ++step) {
+    if (route.rework_origin(step) != 0) continue;
+    const std::uint16_t target = route.rule_at(step).rework.to_step;
+    const stations::Family& family = book.model.families[book.model.recipe_at(route, step).family];
+    if (target == 0 ? family.kind != stations::EquipmentKind::kMetrology : target == step)
+      return {};
+    steps.push_back(step);
+  }
+  return steps;
+}
+
 }  // namespace cohort::plant_sim

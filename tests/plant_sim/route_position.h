@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "services/plant_book/state/book.h"
 #include "stations/model/plant_model.h"
 
 namespace cohort::plant_sim {
@@ -57,5 +58,10 @@ struct RoutePosition {
 
   NextSteps next_steps() const;
 };
+
+/// Returns the steps that a rework to `to_step` repeats, if they all only measure or inspect.
+std::vector<std::uint16_t> remeasured_steps(const services::dispatch::Book& book,
+                                            const services::dispatch::Lot& lot,
+                                            std::uint16_t to_step);
 
 }  // namespace cohort::plant_sim

@@ -37,6 +37,9 @@ constexpr auto kPilotLineEvents =
     std::to_array<std::string_view>({"track-in", "track-out", "abort", "undo-track-out", "label",
                                      "edit-route", "import", "reroute-in-rework"});
 
+constexpr auto kRecordEvents = std::to_array<std::string_view>(
+    {"correct", "ship", "set-attributes", "block-material", "unblock-material", "set-expiry"});
+
 /// Adds random events drawn from only a few event types, which makes rare combinations of those
 /// types more likely.
 void add_events(Random random, std::vector<std::string> names, int count, int length_ms,
@@ -161,6 +164,17 @@ void add_one_host_and_clocks(Random random, int length_ms, Scenario& scenario) {
   for (int count = random.between(2, 6); count > 0; --count) {
     scenario.events.push_back({random.duration_ms(0, length_ms),
                                std::string(random.pick(kClockEvents)),
+                               random.between<std::uint64_t>(0, 999'999)});
+  }
+}
+
+/// Adds the commands late, when some lots have finished.
+void add_record_commands(Random random, int length_ms, Scenario& scenario) {
+  for (int count = random.between(5, 25); count > 0; --count) {
+    const std::string_view name = random.chance(0.5)
+                                      ? random.pick({"correct", "correct", "ship", "hold"})
+                                      : random.pick(kRecordEvents);
+    scenario.events.push_back({random.duration_ms(length_ms / 3, length_ms), std::string(name),
                                random.between<std::uint64_t>(0, 999'999)});
   }
 }
@@ -294,6 +308,7 @@ Scenario generate_scenario(std::uint64_t seed) {
   if (seed >= kFirstOneHostSeed) add_one_host_and_clocks({seed, "one host"}, length_ms, scenario);
   if (seed >= kFirstOneHostSeed)
     add_events({seed, "route edits"}, {"update-routes"}, 2, length_ms, scenario);
+  if (seed >= kFirstRecordSeed) add_record_commands({seed, "record commands"}, length_ms, scenario);
   sort_events(scenario.events);
   return scenario;
 }
@@ -305,6 +320,7 @@ std::vector<std::string> ingredient_names() {
 }
 
 std::uint64_t first_seed_with(const std::string& ingredient) {
+  if (contains(kRecordEvents, ingredient)) return kFirstRecordSeed;
   if (ingredient == "sheets" || contains(kSheetEvents, ingredient)) return kFirstSheetSeed;
   if (contains(kClockEvents, ingredient) || ingredient == "update-routes") return kFirstOneHostSeed;
   if (contains(kToolAccessEvents, ingredient)) return kFirstToolAccessSeed;

@@ -57,6 +57,8 @@ inline constexpr auto kClockEvents = std::to_array<std::string_view>(
 
 /// From this seed on, the even seeds have the feature `sheets`, and only kSheetEvents.
 inline constexpr std::uint64_t kFirstSheetSeed = 70'000'001;
+/// The first seed with corrections, shipments, attributes and material rules.
+inline constexpr std::uint64_t kFirstRecordSeed = 74'000'001;
 inline constexpr auto kSheetEvents =
     std::to_array<std::string_view>({"sheet-start", "sheet-edit", "sheet-update", "sheet-qualify",
                                      "sheet-night", "sheet-paper", "sheet-work"});

@@ -47,7 +47,9 @@ std::vector<TraceFilter> TraceJudge::choose_filters() {
 void TraceJudge::start(Program& terminal, const std::vector<scheduling::LotDetail>& lots) {
   if (!FeatureSet(context_.options.level).has(feature::kCompleteHistory)) return;
   for (const scheduling::LotDetail& lot : lots) {
-    const std::string status = lot.state == "finished" ? "shipped" : lot.state;
+    const std::string status = lot.awaits_shipment       ? "finished"
+                               : lot.state == "finished" ? "shipped"
+                                                         : lot.state;
     for (const auto& slot : lot.wafer_slots) whereabouts_[slot.wafer] = status + " in " + lot.lot;
     for (const auto& scrap : lot.scraps) whereabouts_[scrap.wafer] = "scrapped in " + lot.lot;
   }

@@ -219,6 +219,7 @@ void WaferJudge::check_rework_limit(const TrackedWafer& each, std::uint16_t step
     is_end_of_loop = is_end_of_loop || step == rule.rework.to_step || step == inspection;
     max_returns += rule.rework.max_reworks;
   }
+  if (each.remeasurements.contains(step)) max_returns += each.remeasurements.at(step);
   if (!is_end_of_loop || each.run_count(step) <= max_returns) return;
   if (each.has_route_changed) return context_.exempt("rework", "its route was edited", each.name);
   context_.fail("rework", "wafer {} returns to step {} more than {} times", each.name, step,
@@ -303,6 +304,8 @@ void WaferJudge::record_lot_command(std::uint64_t id, const dispatch::Command& c
     } else if (const auto* rework = std::get_if<dispatch::ReworkLot>(&command)) {
       each.position.requests[id] = {{.step = rework->to_step}};
       each.has_extra_reworks = true;
+      for (const std::uint16_t step : remeasured_steps(book, before, rework->to_step))
+        ++each.remeasurements[step];
       if (!rework->bypasses_rework_route) continue;
       each.waivers.push_back({id, WaiverKind::kBypass, kUnanswered, 0,
                               omitted_process(book, before, rework->to_step)});
@@ -494,6 +497,7 @@ void WaferJudge::observe(const dispatch::Book& book) {
       observe_route(each, route, book);
     }
   }
+  observed_life_ = book.recovery.life;
   if (observed_model_ == book.model) return;
   observed_model_ = book.model;
   for (const stations::Product& product : book.model.products)
@@ -527,10 +531,13 @@ void WaferJudge::observe_resist_limit(const dispatch::Book& book, const dispatch
   const auto limit = std::ranges::find(limits, lot.step, &stations::QueueLimit::to_step);
   for (const std::string& name : wafer_names(book, lot)) {
     TrackedWafer& each = wafer(name);
-    if (!is_in_zone || each.state.is_exposed)
-      each.resist_limit_ms.reset();
-    else if (limit != limits.end())
-      each.resist_limit_ms = limit->limit_ms;
+    // A limit that is gone after a restart came from an edit that was neither logged nor confirmed.
+    const bool was_lost =
+        book.recovery.life != observed_life_ &&
+        std::ranges::count(each.route.queue_limits, lot.step, &stations::QueueLimit::to_step) > 0;
+    const bool applies = is_in_zone && !each.state.is_exposed;
+    if (!applies || was_lost) each.resist_limit_ms.reset();
+    if (applies && limit != limits.end()) each.resist_limit_ms = limit->limit_ms;
   }
 }
 
@@ -649,7 +656,7 @@ void WaferJudge::check_histories(const std::vector<LotDetail>& lots) {
     };
     for (const LotDetail::Scrap& scrap : lot.scraps) check(scrap.wafer, scrap.history_size, false);
     for (const LotDetail::Slot& slot : lot.wafer_slots)
-      check(slot.wafer, std::ssize(lot.history), lot.state == "finished");
+      check(slot.wafer, std::ssize(lot.history), lot.state == "finished" || lot.awaits_shipment);
   }
   for (const auto& [name, each] : wafers_) {
     if (each.state.jobs.empty() || !each.is_followed || listed.contains(name)) continue;

@@ -108,6 +108,7 @@ class WaferJudge {
   std::map<std::string, TrackedWafer> wafers_;
   std::map<std::string, std::string> ports_;  ///< Current load port of each lot that is on a port.
   stations::PlantModel observed_model_;
+  std::uint64_t observed_life_ = 0;
   std::map<std::string, stations::Route> observed_routes_;      ///< Keyed by lot.
   std::multimap<std::string, stations::Route> product_routes_;  ///< All versions, by product.
   /// Requested start steps, keyed by command ID.

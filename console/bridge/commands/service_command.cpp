@@ -84,7 +84,8 @@ task::Task<Foresight> foresee(client::Process& process, CommandDraft draft) {
   const catalog::Command& command = *request.command;
   // A track-in or track-out takes a reason only as a late entry.
   const catalog::Field* const time = command.field_of_type(catalog::FieldType::kEventTime);
-  if (time != nullptr && !request.arguments.contains(time->name)) request.arguments.erase("reason");
+  if (time != nullptr && time->name == "at" && !request.arguments.contains(time->name))
+    request.arguments.erase("reason");
   if (command.fields.empty() || !catalog::check_presence(command, request.arguments)) {
     co_return foresight;
   }

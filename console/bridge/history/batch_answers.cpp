@@ -29,17 +29,20 @@ Result<RecallResult> toRecallResult(const scheduling::Recall& recall) {
   RecallResult result;
   for (const auto& [kind, text, until] : recall.trace.warnings) {
     // A misspelled name must not pass for an all-clear.
-    if (kind == scheduling::Trace::kNameUnknown) return make_error(Errc::kRefused, text);
+    if (kind == scheduling::Trace::kNameUnknown) {
+      return make_error(Errc::kRefused,
+                        recall.blocked.empty() ? text : text + "; it is blocked now");
+    }
     result.warnings +=
         until ? QObject::tr("up to %1: %2")
                     .arg(dateTimeText(until->ns / kNsPerMs, Zone::kUtc), textFrom(text))
               : textFrom(text);
   }
-  // The key's first element sorts WIP first.
+  // The key's first element sorts the lots that can be held first.
   std::map<std::tuple<bool, std::string, std::string>, RecallResult::Row> rows;
   for (const scheduling::Trace::Wafer& wafer : recall.trace.wafers) {
     RecallResult::Row& row =
-        rows[{wafer.status != scheduling::Trace::kWip, wafer.lot, wafer.status}];
+        rows[{!wafer.can_be_held(), wafer.lot, wafer.can_be_held() ? "" : wafer.status}];
     if (row.wafers++ > 0) continue;
     row.lot = textFrom(wafer.lot);
     row.status = textFrom(wafer.status);
@@ -54,9 +57,9 @@ Result<RecallResult> toRecallResult(const scheduling::Recall& recall) {
       result.warnings += textFrom(hold.detail);
       continue;
     }
-    RecallResult::Row& row = rows[{false, hold.lot, std::string(scheduling::Trace::kWip)}];
+    RecallResult::Row& row = rows[{false, hold.lot, ""}];
     row.lot = textFrom(hold.lot);
-    row.status = toQString(scheduling::Trace::kWip);
+    if (row.status.isEmpty()) row.status = toQString(scheduling::Trace::kWip);
     row.holdResult = textFrom(hold.result);
     row.holdDetail = textFrom(hold.detail);
   }

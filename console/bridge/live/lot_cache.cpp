@@ -12,7 +12,11 @@ void LotCache::apply(const services::scheduling::RowFollower::Changes& changes) 
 }
 
 void LotCache::addCompleted(const LotRow& row) {
-  if (row.finished_ms && !startTimes_.contains(row.lot)) put(row);
+  if (!row.finished_ms || startTimes_.contains(row.lot)) return;
+  // A held finished lot is not WIP. Its alarm shows the hold.
+  LotRow closed = row;
+  if (closed.state == "held") closed.state = "finished";
+  put(closed);
 }
 
 void LotCache::put(const LotRow& row) {

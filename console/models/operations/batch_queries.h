@@ -36,7 +36,7 @@ struct RecallResult {
   /// The traced wafers of one lot that have the same status.
   struct Row {
     QString lot;
-    QString status;  ///< "wip", "shipped", "scrapped" or "cancelled".
+    QString status;  ///< "wip", "finished", "shipped", "scrapped" or "cancelled".
     int wafers = 0;
     QString firstJob = {};    ///< Step and tool of the first wafer's first matching job.
     qint64 firstJobMs = 0;    ///< Track-in of that job, in UTC.

@@ -52,7 +52,7 @@ catalog::Command recallForm() {
 QString recallStatusText(const RecallResult::Row& row) {
   if (row.holdResult == u"already-held") return tr("already held");
   if (!row.holdResult.isEmpty()) return row.holdResult;
-  return row.status == u"wip" ? tr("to be held") : row.status;
+  return row.status == u"wip" || row.status == u"finished" ? tr("to be held") : row.status;
 }
 
 }  // namespace
@@ -129,7 +129,7 @@ void RecallDialog::showResult(const RecallResult& result) {
     const bool hasEscaped =
         row.holdResult == u"failed" || row.holdResult == u"closed" || row.status == u"shipped";
     view.rows += makeRow(row.lot, status, details, hasEscaped);
-    if (row.status == u"wip") {
+    if (row.status == u"wip" || row.status == u"finished") {
       wip += row.lot;
     } else {
       view.rows.last().id += u' ' + row.status;

@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "platform/base/text.h"
 #include "services/catalog/causes.h"
 #include "services/clients/commands/plant_origin.h"
@@ -36,7 +38,7 @@ void set_field(wire::Message& message, const catalog::Field& field,
     case FieldType::kFlag:
       message.set(field.name, true);
       return;
-    case FieldType::kDate:       // See set_due_date().
+    case FieldType::kDate:       // See set_date().
     case FieldType::kEventTime:  // See set_event_time().
       return;
     case FieldType::kSlots: {
@@ -49,35 +51,33 @@ void set_field(wire::Message& message, const catalog::Field& field,
   }
 }
 
-Result<void> set_due_date(wire::Message& message, const catalog::Arguments& arguments,
-                          const catalog::Calendar& calendar) {
-  if (!arguments.contains("due")) return {};
-  const auto invalid = [](std::string text) {
-    return make_error(Errc::kInvalidArgument, std::move(text), catalog::cause::kDueDateInvalid);
+Result<void> set_date(wire::Message& message, const catalog::Field& field, const std::string& text,
+                      const catalog::Calendar& calendar) {
+  const bool is_due = field.name == "due";
+  const auto invalid = [is_due](std::string error) {
+    return make_error(Errc::kInvalidArgument, std::move(error),
+                      is_due ? catalog::cause::kDueDateInvalid : catalog::cause::kTimeInvalid);
   };
-  if (arguments.contains("due_in_ms")) {
+  if (is_due && message.has("due_in_ms")) {
     return invalid("specify either a due date or the time until the lot is due, not both");
   }
-  const auto date =
-      calendar.parse(catalog::text_of(arguments, "due"), catalog::BareDate::kLastSecond);
-  if (!date) return invalid("due date: " + date.error().text);
-  const std::optional<std::int64_t> due_ms = calendar.to_plant_ms(date->time);
-  if (!due_ms) {
-    return invalid(
-        "a due date needs a plant that runs in real time (clock_factor = 1); specify the time "
-        "until the lot is due instead");
+  const auto date = calendar.parse(text, catalog::BareDate::kLastSecond);
+  if (!date) return invalid((is_due ? "due date: " : "date: ") + date.error().text);
+  const std::optional<std::int64_t> date_ms = calendar.to_plant_ms(date->time);
+  if (!date_ms) {
+    return invalid(is_due ? "a due date needs a plant that runs in real time (clock_factor = 1); "
+                            "specify the time until the lot is due instead"
+                          : "a date needs a plant that runs in real time (clock_factor = 1)");
   }
-  message.set("due_ms", *due_ms == 0 ? std::int64_t{1} : *due_ms);  // Zero means "not set".
+  // Zero means "not set".
+  message.set(std::string(field.name) + "_ms", *date_ms == 0 ? std::int64_t{1} : *date_ms);
   return {};
 }
 
-Result<void> set_event_time(wire::Message& message, const catalog::Command& command,
-                            const catalog::Arguments& arguments, const catalog::Calendar& calendar,
+Result<void> set_event_time(wire::Message& message, const catalog::Field& field,
+                            const std::string& text, const catalog::Calendar& calendar,
                             WallTime now) {
-  const catalog::Field* const field = command.field_of_type(catalog::FieldType::kEventTime);
-  if (field == nullptr || !arguments.contains(field->name)) return {};
-  const Result<WallTime> time =
-      parse_event_time(catalog::text_of(arguments, field->name), calendar, now);
+  const Result<WallTime> time = parse_event_time(text, calendar, now);
   if (!time) return std::unexpected(time.error());
   const std::optional<std::int64_t> at_ms = calendar.to_plant_ms(*time);
   if (!at_ms) {
@@ -86,8 +86,12 @@ Result<void> set_event_time(wire::Message& message, const catalog::Command& comm
                       "leave out the time to record the step now",
                       catalog::cause::kTimeInvalid);
   }
-  message.set(std::string(field->name) + "_ms", *at_ms);
+  message.set(std::string(field.name) + "_ms", *at_ms);
   return {};
+}
+
+bool is_calendar_field(const catalog::Field& field) {
+  return field.type == catalog::FieldType::kDate || field.type == catalog::FieldType::kEventTime;
 }
 
 /// Encodes a request for scheduling. The book's commands have no operation labels, so a label is
@@ -114,8 +118,9 @@ task::Task<Result<wire::Message>> to_book_message(client::Process& process, Requ
 }  // namespace
 
 bool needs_calendar(const catalog::Command& command, const catalog::Arguments& arguments) {
-  const catalog::Field* const time = command.field_of_type(catalog::FieldType::kEventTime);
-  return arguments.contains("due") || (time != nullptr && arguments.contains(time->name));
+  return std::ranges::any_of(command.fields, [&arguments](const catalog::Field& field) {
+    return is_calendar_field(field) && arguments.contains(field.name);
+  });
 }
 
 Result<WallTime> parse_event_time(std::string_view text, const catalog::Calendar& calendar,
@@ -144,10 +149,14 @@ Result<dispatch::Command> to_book_command(const catalog::Command& command,
   for (const catalog::Field& field : command.fields) {
     if (arguments.contains(field.name)) set_field(message, field, arguments);
   }
-  if (auto set = set_due_date(message, arguments, calendar); !set)
-    return std::unexpected(set.error());
-  if (auto set = set_event_time(message, command, arguments, calendar, now); !set)
-    return std::unexpected(set.error());
+  for (const catalog::Field& field : command.fields) {
+    if (!is_calendar_field(field) || !arguments.contains(field.name)) continue;
+    const std::string text = catalog::text_of(arguments, field.name);
+    const Result<void> set = field.type == catalog::FieldType::kDate
+                                 ? set_date(message, field, text, calendar)
+                                 : set_event_time(message, field, text, calendar, now);
+    if (!set) return std::unexpected(set.error());
+  }
   for (const auto& [name, value] : command.presets) {
     const bool is_flag = value == catalog::kTrue || value == "false";
     is_flag ? message.set(name, value == catalog::kTrue) : message.set(name, value);

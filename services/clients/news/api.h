@@ -70,6 +70,8 @@ inline constexpr const char* kLotSentBack = "lot.sent-back";
 inline constexpr const char* kLotHoldReleased = "lot.hold-released";
 /// Lot removed by a user: {lot, state, reason}. `state` is cancelled, scrapped or merged.
 inline constexpr const char* kLotCancelled = "lot.cancelled";
+/// {lot, wafers, reason}. Posted from feature::kLotRecords on.
+inline constexpr const char* kLotWafersScrapped = "lot.wafers-scrapped";
 
 /// Lot or station changes that are not reported under another subject.
 inline constexpr const char* kLotChanged = "lot.changed";

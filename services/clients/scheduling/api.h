@@ -69,6 +69,9 @@ task::Task<Result<client::Message>> send_message(client::Process& process, clien
                                                  operators::Person person,
                                                  std::optional<std::int64_t> request_id);
 
+/// Returns true if an encoded command can apply to an archived lot. See CommandBasis.
+bool may_need_basis(const client::Message& message);
+
 // ---- queries, named after their reply types
 
 struct Report : dispatch::PlantReport {

@@ -1,6 +1,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 
 #include "platform/base/feature_table.h"
@@ -10,6 +11,7 @@
 #include "services/clients/operators/roles.h"
 #include "services/clients/operators/service_call.h"
 #include "services/clients/scheduling/api.h"
+#include "services/clients/scheduling/records.h"
 #include "services/clients/scheduling/trace/api.h"
 #include "services/plant_book/state/book_codec.h"
 #include "services/plant_book/types/limits.h"
@@ -23,6 +25,9 @@ namespace {
 using client::Message;
 using dispatch::Command;
 using stations::PlantModel;
+
+/// A basis is outdated if any record changes before the command arrives.
+constexpr int kMaxBasisAttempts = 5;
 
 /// Writes a command's fields (dispatch::Command) for services of every version: empty texts, zeros
 /// and empty lists are left out.
@@ -156,6 +161,11 @@ struct CommandReader {
 /// ignore the parameters that they do not know.
 std::uint32_t required_level(const Message& request) {
   const std::string query = request.text("question");
+  const bool is_start = request.text("command") == dispatch::ReleaseLots::kCommand ||
+                        request.text("command") == kStartCommand;
+  if (query == RecordPage::kQuestion || request.has("attributes") || request.has("unshipped") ||
+      request.has("source") || (is_start && (request.has("at_ms") || request.has("reason"))))
+    return feature::kLotRecords.level;
   if (request.has("due_ms")) return feature::kDerivedRules.level;
   if (request.has("box") || request.has("wafer_ids")) return feature::kLotImport.level;
   if (query.empty()) {
@@ -271,8 +281,34 @@ task::Task<Result<Message>> send_message(client::Process& process, Message messa
   const Result<void> supported = co_await check_supported(process, message);
   if (!supported) co_return std::unexpected(supported.error());
   if (request_id) message.set(dispatch::kRequestIdField, *request_id);
-  co_return co_await operators::command_service(process, kGroup, kUpdateEntry, std::move(message),
-                                                std::move(person));
+  bool needs_basis = may_need_basis(message);
+  if (needs_basis)
+    needs_basis = FeatureSet(co_await tools::plant_level(process)).has(feature::kLotRecords);
+  CommandBasis::Question question;
+  if (needs_basis) question.change = message;
+  for (int attempt = 1;; ++attempt) {
+    if (needs_basis) {
+      const Result<CommandBasis> basis = co_await ask<CommandBasis>(process, question);
+      if (!basis) co_return std::unexpected(basis.error());
+      if (!basis->lot.empty())
+        message.set("lot", basis->lot).set(CommandBasis::kField, basis->basis);
+    }
+    Result<Message> reply =
+        co_await operators::command_service(process, kGroup, kUpdateEntry, message, person);
+    if (reply || reply.error().cause != catalog::cause::kRecordNotLoaded ||
+        attempt == kMaxBasisAttempts)
+      co_return reply;
+  }
+}
+
+bool may_need_basis(const Message& message) {
+  using namespace dispatch;
+  const std::string name = message.text("command");
+  return std::ranges::count(
+             std::array{CorrectStep::kCommand, ShipLot::kCommand, SetAttributes::kCommand,
+                        CommentLot::kCommand, HoldLot::kCommand, ReleaseHold::kCommand,
+                        ScrapWafers::kCommand},
+             name) > 0;
 }
 
 task::Task<Result<Message>> read(client::Process& process, Message question) {

@@ -1,4 +1,4 @@
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>
@@ -35,6 +35,7 @@ class PageCollector {
       trace_.wafers[row->second] = std::move(wafer);
     }
     for (Trace::Warning& warning : page.warnings) trace_.add_warning(std::move(warning));
+    for (const std::string& id : page.near_matches) trace_.add_near_match(id);
     trace_.next = std::move(page.next);
   }
   Trace& trace() { return trace_; }
@@ -77,13 +78,33 @@ Recall::Hold describe_hold(const std::string& lot, const Result<client::Message>
   return {lot, std::string(is_closed ? "closed" : Recall::kFailed), error.text};
 }
 
-/// Returns the lots with traced WIP that are not in `known`, and adds them to it.
+/// Returns the lots with traced, unshipped wafers that are not in `known`, and adds them to it.
 std::vector<std::string> take_new_lots(const Trace& trace, std::set<std::string>& known) {
   std::vector<std::string> lots;
   for (const Trace::Wafer& wafer : trace.wafers) {
-    if (wafer.status == Trace::kWip && known.insert(wafer.lot).second) lots.push_back(wafer.lot);
+    if (wafer.can_be_held() && known.insert(wafer.lot).second) lots.push_back(wafer.lot);
   }
   return lots;
+}
+
+/// Blocks the recalled material, so that no lot can use it after the trace has passed that lot. A
+/// filter with other conditions does not condemn the whole batch.
+task::Task<Result<void>> block_recalled(client::Process& process, TraceFilter filter,
+                                        std::string reason, operators::Person person,
+                                        Duration timeout, Recall& recall) {
+  if (auto valid = check_trace_filter(filter); !valid) co_return valid;
+  if (!filter.station.empty() || !filter.recipe.empty() || filter.to) co_return Result<void>();
+  const dispatch::BlockMaterial block{filter.material, std::move(reason), true};
+  const auto reply =
+      co_await with_timeout(process, command(process, block, std::move(person)), timeout);
+  if (reply) {
+    recall.blocked = filter.material;
+  } else if (reply.error().cause != catalog::cause::kUpgradeRequired) {
+    if (affects_all_holds(reply.error())) co_return std::unexpected(reply.error());
+    recall.holds.push_back(
+        {"", std::string(Recall::kFailed), "cannot block the material: " + reply.error().text});
+  }
+  co_return Result<void>();
 }
 
 }  // namespace
@@ -111,6 +132,15 @@ void Trace::add_warning(Warning warning) {
   } else if (known->until < warning.until) {
     *known = std::move(warning);
   }
+}
+
+void Trace::add_near_match(const std::string& id) {
+  if (std::ranges::count(near_matches, id) == 0) near_matches.push_back(id);
+  std::erase_if(warnings, [](const Warning& warning) { return warning.kind == kNearMatch; });
+  warnings.push_back({std::string(kNearMatch),
+                      fmt::format("some steps have a similar ID and are not listed: '{}'; trace it "
+                                  "too, or fix the record with cohort lots correct",
+                                  fmt::join(near_matches, "', '"))});
 }
 
 task::Task<Result<Trace>> trace_pages(client::Process& process, Trace::Question question,
@@ -159,6 +189,9 @@ task::Task<Result<Recall>> hold_traced(client::Process& process, TraceFilter fil
   hold.reason = reason;
   person = person.because(std::move(reason));
   Recall recall;
+  const Result<void> blocked =
+      co_await block_recalled(process, question.filter, hold.reason, person, timeout, recall);
+  if (!blocked) co_return std::unexpected(blocked.error());
   PageCollector pages;
   std::set<std::string> known;
   std::string stop_reason;  // Why the remaining lots are not attempted.

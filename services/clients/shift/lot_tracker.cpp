@@ -31,6 +31,11 @@ bool LotTracker::apply(const recorder::Entry& entry) {
     ++totals_.undone;
     --area_moves_[station_areas_[body.text("station")]];
   }
+  if (entry.subject == news::kLotWafersScrapped) {
+    const auto lot = lots_.find(body.text("lot"));
+    scraps_.push_back({body.text("lot"), body.integer("wafers"), body.text("reason"),
+                       lot == lots_.end() ? "" : lot->second.area});
+  }
   bool is_complete = true;
   for (const wire::Message& row : body.list("changed")) is_complete &= apply_row(row);
   if (entry.subject == news::kLotFinished) close(body.text("lot"), "finished", entry.plant_ms);
@@ -63,7 +68,9 @@ bool LotTracker::apply_row(const wire::Message& row) {
   Lot& lot = lots_[name];
   bool is_complete = true;
   if (is_known_ && is_new) {
-    ++(row.has("parent") ? totals_.splits : totals_.starts);
+    ++(row.has("parent")      ? totals_.splits
+       : row.flag("imported") ? totals_.imports
+                              : totals_.starts);
   } else if (is_known_ && (!lot.is_confirmed || lot.outcome_unknown)) {
     is_complete = recover_move(lot, row);
   }
@@ -148,6 +155,8 @@ void LotTracker::finish(std::int64_t end_ms, Report& report) const {
   report.totals.moves = std::max<std::int64_t>(0, totals_.moves - totals_.undone);
   report.wip_end = wip();
   report.holds = holds_;
+  std::ranges::copy_if(scraps_, std::back_inserter(report.scraps),
+                       [&report](const Scrap& scrap) { return report.covers(scrap.area); });
   std::multimap<std::int64_t, std::string> overdue;
   for (const auto& [name, lot] : lots_) {
     if (lot.due_ms < end_ms && report.covers(lot.area)) overdue.emplace(lot.due_ms, name);

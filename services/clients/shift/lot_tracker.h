@@ -21,6 +21,7 @@ class LotTracker {
     totals_ = {};
     area_moves_.clear();
     area_outs_.clear();
+    scraps_.clear();
   }
 
   /// Returns the number of lots in the plant, if it is known.
@@ -58,6 +59,7 @@ class LotTracker {
 
   std::map<std::string, Lot> lots_;
   std::vector<Hold> holds_;
+  std::vector<Scrap> scraps_;
   Totals totals_;
   std::map<std::string, std::string> station_areas_;
   std::map<std::string, std::int64_t> area_moves_;  ///< Moves minus undone track-outs.

@@ -46,9 +46,11 @@ struct Totals {
   std::int64_t splits = 0;
   std::int64_t removed = 0;  ///< Lots that were cancelled, scrapped or merged.
   std::int64_t undone = 0;   ///< Track-outs that were undone. Each is subtracted from `moves`.
+  std::int64_t imports = 0;
   static void fields(auto& io, auto& x) {
     io("moves", x.moves), io("starts", x.starts), io("outs", x.outs), io("late_outs", x.late_outs);
     io("splits", x.splits), io("removed", x.removed), io.unless_default("undone", x.undone);
+    io.unless_default("imports", x.imports);
   }
 };
 
@@ -76,6 +78,17 @@ struct Hold {
   bool is_active() const { return status == "on hold" || status == "pending"; }
   static void fields(auto& io, auto& x) {
     io("lot", x.lot), io("reason", x.reason), io("status", x.status), io("area", x.area);
+  }
+};
+
+struct Scrap {
+  std::string lot = {};
+  std::int64_t wafers = 0;
+  std::string reason = {};
+  std::string area = {};  ///< Empty for a finished lot.
+  bool operator==(const Scrap&) const = default;
+  static void fields(auto& io, auto& x) {
+    io("lot", x.lot), io("wafers", x.wafers), io("reason", x.reason), io("area", x.area);
   }
 };
 
@@ -197,6 +210,7 @@ struct Report {
   /// Returns true if the lists include the stations and lots of this area.
   bool covers(const std::string& name) const { return area.empty() || area == name; }
   std::vector<catalog::LostPeriod> lost_periods = {};  ///< The periods that affect the report.
+  std::vector<Scrap> scraps = {};
 
   static void fields(auto& io, auto& x) {
     io("plant", x.plant), io("from_ns", x.from), io("to_ns", x.to), io("shortened", x.is_shortened);
@@ -210,7 +224,7 @@ struct Report {
     io("queue_times", x.queue_times), io.each("hot_lots", "lot", x.hot_lots);
     io.unless_default("expired_before_ns", x.expired_before);
     io.unless_default("notes_expired_before_ns", x.notes_expired_before);
-    io.unless_default("lost_periods", x.lost_periods);
+    io.unless_default("lost_periods", x.lost_periods), io.unless_default("scraps", x.scraps);
   }
 };
 

@@ -199,6 +199,9 @@ std::vector<Sheet::Section> make_sections(const Report& report, const TimeFormat
     if (rows && !rows->empty()) sections.push_back(make(*rows));
   };
   sections.push_back(hold_section(report));
+  if (!report.scraps.empty()) sections.push_back({"Scrapped wafers", {"Lot", "Wafers", "Reason"}});
+  for (const Scrap& scrap : report.scraps)
+    sections.back().rows.push_back({{scrap.lot, std::to_string(scrap.wafers), scrap.reason}});
   add_unless_empty(report.restrictions, restriction_section);
   add_unless_empty(report.queue_times, queue_time_section);
   add_unless_empty(report.hot_lots,

@@ -1,4 +1,5 @@
-/// The text of a shift report, shared by the terminal, the console and the exported page.
+/// The text of a shift report, production report or certificate, shared by the terminal, the
+/// console and the exported page.
 #pragma once
 
 #include <functional>
@@ -24,6 +25,7 @@ struct Sheet {
     std::vector<std::string> headings = {};
     std::vector<Row> rows = {};
     std::string remark = {};  ///< Text below the rows, such as "None".
+    std::string svg = {};     ///< A chart for html_page(); Qt's rich text cannot show it.
   };
   std::string title;
   std::string interval;

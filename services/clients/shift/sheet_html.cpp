@@ -22,6 +22,8 @@ th, .label { color: #555; font-weight: normal }
 .text { overflow-wrap: anywhere }
 .label { padding-top: 1em }
 .value { font-size: 15pt; font-weight: bold }
+svg { width: 100%; max-width: 52em; height: auto; margin-top: 1em } svg text { font-size: 12px }
+.c0 { fill: #3567ab } .c1 { fill: #d98324 }
 @media print { body { margin: 0; padding: 0; font-size: 9pt } }
 )";
 
@@ -75,6 +77,7 @@ std::string html_body(const Sheet& sheet) {
     body += "<h3>" + html::escape(section.title) + "</h3>\n";
     if (!section.rows.empty()) body += html_table(section);
     if (!section.remark.empty()) body += "<p>" + html::escape(section.remark) + "</p>\n";
+    body += section.svg;
   }
   return body;
 }

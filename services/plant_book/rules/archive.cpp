@@ -220,6 +220,19 @@ void archive_excess(Change& change) {
   trim_names(book);
 }
 
+void AmendedLot::apply_to(Lot& archived) const {
+  archived.wafers = lot.wafers;
+  archived.genealogy = lot.genealogy;
+  archived.holds = lot.holds;
+  archived.last_hold = lot.last_hold;
+  archived.facts = lot.facts;
+  archived.notes.insert(archived.notes.end(), lot.notes.begin(), lot.notes.end());
+}
+
+void archive_amendment(Change& change, const Lot& lot) {
+  add_entry(change, AmendedLot{lot});
+}
+
 void inherit_steps(Change& change, const Lot& lot, const Lot& parent) {
   if (has_archived_history(lot)) add_entry(change, InheritedSteps{lot.serial, parent.serial});
 }

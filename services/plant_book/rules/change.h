@@ -22,6 +22,9 @@ struct Change {
   Applied& applied;
   /// The queues reflect the state before the command until dispatch_jobs() updates them.
   Queues& queues;
+  /// True once the command has changed a closed lot or a step record. The basis stays valid until
+  /// the command ends.
+  bool has_amended_records = false;
 };
 
 inline Result<void> carry_out(Change&, const Tick&) {

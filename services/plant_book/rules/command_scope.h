@@ -28,8 +28,8 @@ inline CommandScope scope_of(const Command& command, std::uint32_t level) {
   using Kind = CommandScope::Kind;
   const auto classify = [level]<typename Part>(const Part& part) -> CommandScope {
     if constexpr (OneOf<Part, Tick, OrderStarted, OrderDone, OrderFailed, PermitStart, ReturnPermit,
-                        OrderWaits, CarriersRefused, RecordRequest, ReportChartResults,
-                        ConfirmRun>) {
+                        OrderWaits, CarriersRefused, RecordRequest, ReportChartResults, ConfirmRun,
+                        LoadRecords>) {
       return {Kind::kRoutine};
     }
     if (!FeatureSet(level).has(feature::kLargePlants)) return {};
@@ -38,6 +38,8 @@ inline CommandScope scope_of(const Command& command, std::uint32_t level) {
     } else if constexpr (std::is_same_v<Part, ReconcileTool>) {
       // A restart reconciles every tool, and usually finds nothing.
       if (part.is_complete && part.lost_steps.empty()) return {Kind::kRoutine};
+    } else if constexpr (std::is_same_v<Part, CorrectStep>) {
+      return {};  // It can hold the lots that were split off.
     } else if constexpr (requires { part.lot; }) {
       return {Kind::kLot, part.lot};
     }

@@ -9,6 +9,7 @@
 #include "platform/base/instrument.h"
 #include "platform/base/text.h"
 #include "services/plant_book/rules/chart_checks.h"
+#include "services/plant_book/rules/closed_lots.h"
 #include "services/plant_book/rules/derived_rules.h"
 #include "services/plant_book/rules/late_entries.h"
 #include "services/plant_book/rules/load_ports.h"
@@ -307,13 +308,19 @@ void hold_for_resolve(Change& change, Lot& lot, const Order& order, const std::s
   change.applied.held.push_back(lot.id);
 }
 
-Result<void> carry_out(Change& change, const HoldLot& hold) {
-  if (auto reason = check_reason(change.book, hold.reason); !reason) return reason;
-  const auto found = find_active(change.book, hold.lot);
-  if (!found) return std::unexpected(found.error());
-  Lot& lot = **found;
+namespace {
+
+/// Calls `apply` with an active lot, or with a finished one that awaits its shipment.
+Result<void> with_holdable_lot(Change& change, const std::string& name,
+                               const std::function<Result<void>(Lot&)>& apply) {
+  if (may_await_shipment(change.book, name)) return amend_finished_lot(change, name, apply);
+  const auto found = find_active(change.book, name);
+  return found ? apply(**found) : std::unexpected(found.error());
+}
+
+Result<void> place_hold(Change& change, Lot& lot, const HoldLot& hold) {
   const Book& book = change.book;
-  const std::uint16_t last = stations::step_out(book.route_of(lot));
+  const std::uint16_t last = is_over(lot.state) ? lot.step : stations::step_out(book.route_of(lot));
   if (hold.at_step != 0 && (hold.at_step <= lot.step || hold.at_step > last)) {
     return invalid<texts::kBadHoldStep>(cause::kStepInvalid, book, lot.id, lot.step, last);
   }
@@ -330,11 +337,8 @@ Result<void> carry_out(Change& change, const HoldLot& hold) {
   return {};
 }
 
-Result<void> carry_out(Change& change, const ReleaseHold& release) {
+Result<void> release_hold(Change& change, Lot& lot, const ReleaseHold& release) {
   const Book& book = change.book;
-  const auto found = find_active(change.book, release.lot);
-  if (!found) return std::unexpected(found.error());
-  Lot& lot = **found;
   if (lot.holds.empty()) {
     return refused(cause::kLotNotHeld, "lot {} is not on hold; it is {}", lot.id,
                    to_string(lot.state));
@@ -358,9 +362,10 @@ Result<void> carry_out(Change& change, const ReleaseHold& release) {
     auto allowed = check_needs_no_approval(change, lot, "use cohort lots resolve --done");
     if (!allowed) return allowed;
   }
-  remember_hold(book, lot, *hold);
+  if (!is_over(lot.state)) remember_hold(book, lot, *hold);
   record_release(book, lot, *hold, release.reason);
   lot.holds.erase(hold);
+  if (is_over(lot.state)) return {};
   on_hold_released(book, lot, number);
   let_go(change.book, lot);
   if (lot.state != LotState::kHeld) cancel_retry_delay(change.book, lot.id);
@@ -370,6 +375,19 @@ Result<void> carry_out(Change& change, const ReleaseHold& release) {
     finish_at_exit(change, lot);
   }
   return {};
+}
+
+}  // namespace
+
+Result<void> carry_out(Change& change, const HoldLot& hold) {
+  if (auto reason = check_reason(change.book, hold.reason); !reason) return reason;
+  return with_holdable_lot(change, hold.lot,
+                           [&](Lot& lot) { return place_hold(change, lot, hold); });
+}
+
+Result<void> carry_out(Change& change, const ReleaseHold& release) {
+  return with_holdable_lot(change, release.lot,
+                           [&](Lot& lot) { return release_hold(change, lot, release); });
 }
 
 Result<void> carry_out(Change& change, const ResolveLot& resolve) {

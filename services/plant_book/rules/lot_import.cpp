@@ -296,6 +296,7 @@ void import_row(Change& change, const CheckedRow& checked) {
   Lot& lot = book.active.at(row.lot);
   const stations::Route& route = book.route_of(lot);
   lot.priority = row.priority;
+  lot.facts.is_imported = book.rules().has(feature::kLotRecords);
   lot.due_ms = checked.due_ms.value_or(lot.due_ms);
   place_imported_wafers(book, lot, row);
   std::string note = "imported at " + step_name(route, lot.step);

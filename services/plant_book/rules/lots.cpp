@@ -8,15 +8,19 @@
 #include "platform/base/assert.h"
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
+#include "platform/base/time_text.h"
+#include "services/plant_book/rules/attributes.h"
 #include "services/plant_book/rules/holds.h"
 #include "services/plant_book/rules/level4_copied_rules.h"
 #include "services/plant_book/rules/load_ports.h"
 #include "services/plant_book/rules/lot_flow.h"
 #include "services/plant_book/rules/lot_ids.h"
 #include "services/plant_book/rules/queue_time.h"
+#include "services/plant_book/rules/records.h"
 #include "services/plant_book/rules/recovery.h"
 #include "services/plant_book/rules/release_plan.h"
 #include "services/plant_book/rules/rules.h"
+#include "services/plant_book/rules/track_in_checks.h"
 #include "services/plant_book/rules/wafers.h"
 #include "services/plant_book/types/limits.h"
 
@@ -52,10 +56,21 @@ Result<void> check_start_options(const Book& book, const ReleaseLots& release) {
   return {};
 }
 
+Result<void> check_start_time(const Book& book, const ReleaseLots& release) {
+  if (!release.at_ms)
+    return release.reason.empty() ? Result<void>() : check_reason(book, release.reason);
+  if (*release.at_ms < book.now_ms - limits::kPlanAhead) {
+    return invalid(cause::kTimeInvalid, "the start must be within the last {} weeks",
+                   limits::kPlanAhead / stations::kPlantWeek);
+  }
+  return check_late_entry(book, *release.at_ms, *release.at_ms, release.reason);
+}
+
 }  // namespace
 
-Result<void> carry_out(Change& change, const ReleaseLots& release) {
+Result<void> carry_out(Change& change, const ReleaseLots& given) {
   Book& book = change.book;
+  const ReleaseLots release = allow_for_clock_lag(book, given);
   if (book.model.product(release.product) == nullptr) {
     const auto names = book.model.products | std::views::transform(&stations::Product::name);
     return invalid<texts::kUnknownProduct>(cause::kProductUnknown, book, release.product,
@@ -73,17 +88,30 @@ Result<void> carry_out(Change& change, const ReleaseLots& release) {
     if (auto fresh = check_new_lot(book, release.lot); !fresh) return fresh;
   }
   if (auto valid = check_start_options(book, release); !valid) return valid;
+  if (auto valid = check_start_time(book, release); !valid) return valid;
+  const auto attributes = with_attributes({}, release.attributes);
+  if (!attributes) return std::unexpected(attributes.error());
   const auto ids = check_start_ids(book, release);
   if (!ids) return std::unexpected(ids.error());
   if (auto room = check_capacity(book, release.count); !room) return room;
   for (std::uint32_t i = 0; i < release.count; ++i) {
     std::string name = release.lot;
     while (name.empty() || has_wafer_id(*ids, name)) name = next_name(book, release.product);
-    release_lot(change, name, release.product, book.now_ms, release.options);
-    book.active.at(name).priority = release.priority;
-    set_ids(book, book.active.at(name), *ids);
-    if (release.due_ms != 0) book.active.at(name).due_ms = release.due_ms;
-    start_open_zones(change, book.active.at(name));
+    release_lot(change, name, release.product, release.at_ms.value_or(book.now_ms),
+                release.options);
+    Lot& lot = book.active.at(name);
+    lot.priority = release.priority;
+    lot.facts.attributes = *attributes;
+    set_ids(book, lot, *ids);
+    if (release.due_ms != 0) lot.due_ms = release.due_ms;
+    if (release.at_ms) {
+      add_note(book, lot, NoteKind::kCorrection,
+               {"late entry: the lot was started at " + format_plant_time(*release.at_ms, true),
+                release.reason});
+    } else if (!release.reason.empty()) {
+      add_note(book, lot, NoteKind::kComment, {release.reason});
+    }
+    start_open_zones(change, lot);
   }
   return {};
 }
@@ -236,6 +264,10 @@ void release_lot(Change& change, const std::string& id, const std::string& produ
   lot.due_ms = at_ms + planned_cycle(book.model, *book.model.product(product));
   if (options.due_in_ms != 0) lot.due_ms = at_ms + options.due_in_ms;
   if (options.wafers != 0) lot.wafers.resize(options.wafers);
+  if (book.rules().has(feature::kLotRecords)) {
+    lot.facts.started_utc_ms = to_utc_ms(book, at_ms);
+    lot.facts.started_wafers = static_cast<std::uint8_t>(lot.wafers.size());
+  }
   enter_route(book, lot, options.step);
   const bool fresh = book.active.emplace(id, std::move(lot)).second;
   COHORT_ASSERT(fresh, "lot names must be unique");
@@ -272,6 +304,13 @@ void retire(Book& book, const std::string& id) {
   node.mapped().route = 0;
   node.mapped().groups = {};
   node.mapped().past_holds = {};
+  if (book.rules().has(feature::kLotRecords)) {
+    Lot& lot = node.mapped();
+    lot.facts.closed_utc_ms = to_utc_ms(book, lot.finished_ms);
+    lot.facts.closed_wafers = static_cast<std::uint8_t>(lot.wafers.size());
+    lot.facts.awaits_shipment =
+        lot.state == LotState::kFinished && book.rules().has(strict::kShipments);
+  }
   book.manual.open_steps.erase(id);
   book.manual.undo_points.erase(id);
   book.past.insert(std::move(node));

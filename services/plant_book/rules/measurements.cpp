@@ -239,10 +239,13 @@ class ValueCollector {
   std::string advice_;  ///< Describes an incomplete sample.
 };
 
-/// Sets the record's mean and wafer means from its first quantity.
+}  // namespace
+
 void summarize_first_quantity(StepRecord& record) {
   constexpr auto kKeptAtEachEnd = static_cast<std::ptrdiff_t>(LotValues::kMaxValues);
   std::vector<MeasuredWafer>& means = record.values.wafers;
+  record.values = {.wafers = {}, .missing = record.quantities.front().missing};
+  record.measured.reset();
   double mean = 0;
   double count = 0;
   for (const WaferValues& wafer : record.quantities.front().wafers) {
@@ -261,7 +264,23 @@ void summarize_first_quantity(StepRecord& record) {
   means.erase(means.begin() + kKeptAtEachEnd, means.end() - kKeptAtEachEnd);
 }
 
-}  // namespace
+std::string describe_violations(const QuantityValues& quantity) {
+  std::vector<std::string> parts;
+  for (const auto& [wafer, sites] : quantity.wafers) {
+    std::vector<std::string> named;
+    for (const auto& [site, value] : sites) {
+      if (value >= quantity.low.value_or(value) && value <= quantity.high.value_or(value)) continue;
+      named.push_back(quantity.unit == stations::kPassFailUnit ? "failed"
+                                                               : fmt::format("{:.6g}", value));
+    }
+    if (named.empty()) continue;
+    parts.push_back(fmt::format("{} {}{}{}", quantity.name, fmt::join(named, ", "),
+                                wafer.slot == 0 ? "" : fmt::format(" in slot {}", wafer.slot),
+                                describe_limits(quantity, named.size())));
+  }
+  check_wafer_limits(quantity, parts);
+  return fmt::format("{}", fmt::join(parts, "; "));
+}
 
 stations::JobResults convert_means(const Lot& lot, const OrderDone& done) {
   stations::JobResults results;

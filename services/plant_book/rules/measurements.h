@@ -19,6 +19,12 @@ std::string recorded_name(std::span<const stations::PlannedMeasurement> plan,
 /// were dispatched at a lower level, and from simulated metrology tools.
 stations::JobResults convert_means(const Lot& lot, const OrderDone& done);
 
+/// Sets the record's mean and wafer means from its first quantity. Requires: it has one.
+void summarize_first_quantity(StepRecord& record);
+
+/// Describes the values that are outside the quantity's limits. Returns an empty string if none is.
+std::string describe_violations(const QuantityValues& quantity);
+
 /// Stores the measurements in the lot's last history record. Adds one hold if any value is outside
 /// its limits, and one if any is missing. Requires: the record is for the lot's current step.
 void record_measurements(const Book& book, Lot& lot, const OrderDone& done);

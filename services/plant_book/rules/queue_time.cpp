@@ -101,12 +101,13 @@ void start_open_zones(Change& change, Lot& lot) {
         route.rework_origin(limit.from_step) != 0)
       continue;
     const bool starts_limit = book.rules().has(strict::kStrictQueueTimes);
-    if (starts_limit) record_visit(lot.groups.front().past, {limit.from_step, book.now_ms, {}});
+    if (starts_limit) record_visit(lot.groups.front().past, {limit.from_step, lot.released_ms, {}});
     change.applied.warning = fmt::format(
         "the queue-time limit from {} to {} {}, because the end of {} is unknown; to "
         "give it, use cohort lots import",
         step_name(route, limit.from_step), step_name(route, limit.to_step),
-        starts_limit ? "counts from now" : "does not apply", step_name(route, limit.from_step));
+        starts_limit ? "counts from the lot's start" : "does not apply",
+        step_name(route, limit.from_step));
   }
   update_rules(book, lot);
 }

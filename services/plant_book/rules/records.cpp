@@ -5,7 +5,7 @@
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
 #include "platform/base/text.h"
-#include "services/plant_book/rules/lots.h"
+#include "services/plant_book/rules/closed_lots.h"
 #include "services/plant_book/types/limits.h"
 
 namespace cohort::services::dispatch {
@@ -43,7 +43,8 @@ std::int64_t to_utc_ms(const Book& book, PlantTime at_ms) {
 StepDetails describe_step(const Book& book, const Lot& lot) {
   StepDetails details;
   if (!keeps_records(book)) return details;
-  if (!book.is_done(lot)) {
+  const bool is_amended = is_over(lot.state) && book.rules().has(feature::kLotRecords);
+  if (!is_amended && !book.is_done(lot)) {
     details.operation = book.route_of(lot).operation_at(lot.step);
     details.recipe = book.recorded_recipe(lot);
   }
@@ -137,15 +138,21 @@ Result<void> carry_out(Change& change, const CommentLot& comment) {
     return invalid(cause::kInvalidArgument, "the comment has {} characters; allowed: 1 to {}",
                    characters_in(comment.text), limits::kReasonCharacters);
   }
-  const auto lot = find_active(change.book, comment.lot);
-  if (!lot) return std::unexpected(lot.error());
-  if ((*lot)->earlier.notes + (*lot)->notes.size() >= limits::kMaxNotesForComments) {
-    return limit_exceeded(cause::kLimitExceeded,
-                          "cannot add a comment: the history of lot {} already has {} notes",
-                          comment.lot, limits::kMaxNotesForComments);
-  }
-  add_note(change.book, **lot, NoteKind::kComment, {comment.text});
-  return {};
+  return amend_lot(change, comment.lot, [&](Lot& lot) -> Result<void> {
+    if (!check_room_for_note(lot)) {
+      return limit_exceeded(cause::kLimitExceeded,
+                            "cannot add a comment: the history of lot {} already has {} notes",
+                            comment.lot, limits::kMaxNotesForComments);
+    }
+    add_note(change.book, lot, NoteKind::kComment, {comment.text});
+    return {};
+  });
+}
+
+Result<void> check_room_for_note(const Lot& lot) {
+  if (lot.earlier.notes + lot.notes.size() < limits::kMaxNotesForComments) return {};
+  return limit_exceeded(cause::kLimitExceeded, "the history of lot {} already has {} notes", lot.id,
+                        limits::kMaxNotesForComments);
 }
 
 }  // namespace cohort::services::dispatch

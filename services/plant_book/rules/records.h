@@ -43,6 +43,9 @@ struct NoteContent {
 /// Appends a note to the lot's history, with the current user and time.
 void add_note(const Book& book, Lot& lot, NoteKind kind, NoteContent content);
 
+/// Checks that the history has room for a note that a person adds. Errors: kLimit.
+Result<void> check_room_for_note(const Lot& lot);
+
 Result<void> carry_out(Change& change, const CommentLot& comment);
 
 }  // namespace cohort::services::dispatch

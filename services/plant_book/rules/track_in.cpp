@@ -13,10 +13,12 @@
 #include "platform/base/instrument.h"
 #include "platform/base/text.h"
 #include "platform/base/time_text.h"
+#include "services/catalog/scanned_id.h"
 #include "services/plant_book/rules/holds.h"
 #include "services/plant_book/rules/late_entries.h"
 #include "services/plant_book/rules/load_ports.h"
 #include "services/plant_book/rules/lots.h"
+#include "services/plant_book/rules/material_rules.h"
 #include "services/plant_book/rules/materials.h"
 #include "services/plant_book/rules/orders.h"
 #include "services/plant_book/rules/queue_time.h"
@@ -133,10 +135,9 @@ Result<void> check_travelers(const Book& book, const Batch& lots, const TrackIn&
   return {};
 }
 
-bool is_batch_id(const std::string& text) {
-  const auto is_control = [](char letter) { return static_cast<unsigned char>(letter) < ' '; };
-  return !text.empty() && text.size() <= limits::kNameBytes &&
-         std::ranges::none_of(text, is_control);
+/// Returns a scanned ID as the record keeps it.
+std::string recorded_id(const Book& book, const std::string& scanned) {
+  return book.rules().has(feature::kLotRecords) ? std::string(catalog::trim_id(scanned)) : scanned;
 }
 
 /// With `is_edited`, the step needs just the materials that the list names.
@@ -169,7 +170,7 @@ Result<MaterialBatches> parse_materials(const Book& book, const Batch& lots,
           shortened(name),
           needed.empty() ? "uses none" : fmt::format("uses {}", fmt::join(needed, " and ")));
     }
-    const std::string id = has_name ? item.substr(equals + 1) : item;
+    const std::string id = recorded_id(book, has_name ? item.substr(equals + 1) : item);
     if (!is_batch_id(id) || needed.contains(id)) {
       return invalid(cause::kMaterialInvalid,
                      "'{0}' is not a batch ID of {1}; give the ID on the container, in at most {2} "
@@ -198,6 +199,9 @@ Result<void> check_mask(const Book& book, const Batch& lots, const std::string& 
   for (const Lot* const lot : lots) {
     const std::string needed = mask_of(*lot);
     if (needed == mask) continue;
+    if (book.rules().has(feature::kLotRecords) &&
+        catalog::normalize_id(needed) == catalog::normalize_id(mask))
+      continue;
     return refused(cause::kMaterialInvalid, "lot {} needs {}, not {}", lot->id,
                    needed.empty() ? "no mask" : "mask " + needed,
                    mask.empty() ? "a job without one" : shortened(mask));
@@ -362,8 +366,10 @@ void record_late_track_in(Change& change, Lot& lot, const TrackIn& track_in,
            {fmt::format("late entry: {} was tracked in at {}", step,
                         format_plant_time(*track_in.at_ms, true)),
             track_in.reason, 0, track_in.station});
-  if (was_started_in_lost_period(book, lot, *track_in.at_ms))
-    lot.released_ms = std::min(lot.released_ms, *track_in.at_ms);
+  if (was_started_in_lost_period(book, lot, *track_in.at_ms) && *track_in.at_ms < lot.released_ms) {
+    lot.released_ms = *track_in.at_ms;
+    lot.facts.started_utc_ms = to_utc_ms(book, lot.released_ms);
+  }
   withdraw_violations(change, lot, *track_in.at_ms, track_in.reason);
   if (broken_rule.empty() || COHORT_MUTANT("late_entry_not_held")) return;
   const std::string reason = fmt::format("{} was run although {}", step, broken_rule);
@@ -384,9 +390,29 @@ void record_materials(const Book& book, Lot& lot, const ApprovedTrackIn& job,
   }
   lot.job.content_version.clear();
   std::erase(materials, Material{MaterialKind::kReticle, spec.mask});
-  if (!track_in.mask.empty()) materials.push_back({MaterialKind::kReticle, track_in.mask});
+  if (!track_in.mask.empty())
+    materials.push_back({MaterialKind::kReticle, recorded_id(book, track_in.mask)});
   for (const auto& [name, id] : job.materials)
     materials.push_back({MaterialKind::kBatch, id, name});
+}
+
+/// Refuses a blocked or expired batch or mask. A late entry is recorded, and holds its lots.
+Result<void> check_material_rules(Change& change, const TrackIn& track_in, ApprovedTrackIn& job) {
+  const Book& book = change.book;
+  const Lot& first = *job.lots.front();
+  std::set<std::string> ids = {
+      job.is_edited ? track_in.mask : book.route_of(first).spec_at(first.step).mask,
+      job.order.supplies.reticle, job.order.supplies.bottle};
+  for (const auto& [name, id] : job.materials) ids.insert(id);
+  for (const std::string& id : ids) {
+    const Result<void> usable = track_in.at_ms ? check_material_is_usable(book, id, *track_in.at_ms)
+                                               : enforce_material_rules(change, id);
+    if (usable) continue;
+    if (!track_in.at_ms) return usable;
+    for (std::string& rule : job.broken_rules)
+      rule += (rule.empty() ? "" : "; ") + usable.error().text;
+  }
+  return {};
 }
 
 }  // namespace
@@ -406,6 +432,7 @@ Result<void> carry_out(Change& change, const TrackIn& given) {
   } else if (same = enforce(change, strict::kUniformBatches, std::move(same)); !same) {
     return same;
   }
+  if (auto usable = check_material_rules(change, track_in, *job); !usable) return usable;
   if (!track_in.at_ms) change.applied.notice = collect_warnings(change, job->order.lots);
   const bool is_manual_job = job->order.track_in.awaits_track_out;
   const PlantTime started_ms = track_in.at_ms.value_or(book.now_ms);

@@ -9,6 +9,7 @@
 #include "platform/base/instrument.h"
 #include "platform/base/text.h"
 #include "platform/base/time_text.h"
+#include "services/plant_book/rules/closed_lots.h"
 #include "services/plant_book/rules/derived_rules.h"
 #include "services/plant_book/rules/holds.h"
 #include "services/plant_book/rules/lot_flow.h"
@@ -117,19 +118,12 @@ Result<void> request_abort(Change& change, Lot& lot, Order& order, const AbortSt
   return {};
 }
 
-Result<void> check_run_backlog(const Book& book) {
-  if (book.manual.unsent_runs.size() < limits::kMaxUnsentRuns) return {};
-  return limit_exceeded(cause::kLimitExceeded,
-                        "{} runs are waiting to be copied to the sensor history; try again later",
-                        limits::kMaxUnsentRuns);
-}
-
 /// Reserves timestamps for the run's values. Several runs can be entered at the same book time, and
 /// a sensor has only one reading per timestamp.
-std::int64_t reserve_value_times(Book& book, const Lot& lot, const ManualRun& run) {
+std::int64_t reserve_value_times(Book& book, const ManualRun& run) {
   constexpr std::int64_t kValuesPerMs = 1'000;
   constexpr std::int64_t kMaxLeadMs = 60'000;  // A greater lead means that a clock was set back.
-  const std::int64_t now_ms = describe_step(book, lot).completed_utc_ms;
+  const std::int64_t now_ms = to_utc_ms(book, book.now_ms);
   std::int64_t& next_ms = book.manual.next_entry_utc_ms;
   if (next_ms < now_ms || next_ms > now_ms + kMaxLeadMs) next_ms = now_ms;
   std::int64_t count = 0;
@@ -139,10 +133,9 @@ std::int64_t reserve_value_times(Book& book, const Lot& lot, const ManualRun& ru
   return std::exchange(next_ms, next_ms + 1 + (count / kValuesPerMs));
 }
 
-void queue_run(Change& change, const Lot& lot, ManualRun run) {
-  run.entered_utc_ms = reserve_value_times(change.book, lot, run);
-  change.applied.manual_runs.push_back(run);
-  change.book.manual.unsent_runs.push_back(std::move(run));
+void publish_run(Change& change, ManualRun run) {
+  queue_run(change.book, std::move(run));
+  change.applied.manual_runs.push_back(change.book.manual.unsent_runs.back());
 }
 
 ManualRun run_of(const Lot& lot, const UndoPoint& point) {
@@ -229,7 +222,11 @@ Result<void> check_track_out(const Book& book, const Lot& lot, const OpenStep& o
     return invalid(cause::kInvalidArgument, "the comment has {} characters; allowed: 1 to {}",
                    characters_in(track_out.comment), limits::kReasonCharacters);
   }
-  return check_run_backlog(book);
+  if (track_out.source.size() > limits::kMaxEncodedReasonBytes) {
+    return invalid(cause::kInvalidArgument, "the source can have at most {} bytes",
+                   limits::kMaxEncodedReasonBytes);
+  }
+  return check_run_backlog(book, 1);
 }
 
 /// Ends the hold of a lot whose unresolved step is being tracked out.
@@ -270,7 +267,7 @@ void record_track_out(Change& change, Lot& lot, const Order& job, const OrderDon
   run.quantities = record.quantities;
   run.started_utc_ms = record.details.started_utc_ms;
   run.completed_utc_ms = record.details.completed_utc_ms;
-  queue_run(change, lot, std::move(run));
+  publish_run(change, std::move(run));
 }
 
 /// Returns the lot's undo record, or null if it has none or has changed since.
@@ -333,6 +330,18 @@ std::string describe_undone_step(const Book& book, const Lot& lot, const std::st
 }
 
 }  // namespace
+
+Result<void> check_run_backlog(const Book& book, std::size_t more_runs) {
+  if (book.manual.unsent_runs.size() + more_runs <= limits::kMaxUnsentRuns) return {};
+  return limit_exceeded(cause::kLimitExceeded,
+                        "{} runs are waiting to be copied to the sensor history; try again later",
+                        limits::kMaxUnsentRuns);
+}
+
+void queue_run(Book& book, ManualRun run) {
+  run.entered_utc_ms = reserve_value_times(book, run);
+  book.manual.unsent_runs.push_back(std::move(run));
+}
 
 std::vector<PlannedMeasurement> values_to_enter(const Book& book, const Lot& lot) {
   auto plan = stations::measurement_plan(book.model, book.route_of(lot), lot.step);
@@ -435,6 +444,8 @@ Result<void> carry_out(Change& change, const TrackOut& given) {
               track_out.reason, 0, step.station});
   }
   if (!track_out.comment.empty()) add_note(book, lot, NoteKind::kComment, {track_out.comment});
+  if (!track_out.source.empty())
+    add_note(book, lot, NoteKind::kComment, {"values read from " + track_out.source});
   const bool ends_order = order != nullptr && !leave_batch(change, *order, lot);
   Order job;
   job.id = point.run = ends_order ? order->id : ++book.counters.orders_created;
@@ -530,9 +541,10 @@ Result<void> carry_out(Change& change, const UndoTrackOut& undo) {
   if (!has_room_for_pass(book, lot)) {
     return limit_exceeded<texts::kReworkLimit>(cause::kReworkLimit, book, lot.id, lot.pass);
   }
-  if (auto room = check_run_backlog(book); !room) return room;
+  if (auto room = check_run_backlog(book, 1); !room) return room;
   const UndoPoint point = std::move(book.manual.undo_points.extract(lot.id).mapped());
   const std::string& station = point.open_step.station;
+  outdate_bases(book);
   release_void_holds(book, lot, point, undo.reason);
   lot.step = point.step;
   ++lot.pass;
@@ -546,7 +558,7 @@ Result<void> carry_out(Change& change, const UndoTrackOut& undo) {
   uncount_move(book, station);
   ManualRun run = run_of(lot, point);
   run.is_void = true;
-  queue_run(change, lot, std::move(run));
+  publish_run(change, std::move(run));
   book.manual.open_steps[lot.id] = point.open_step;
   open_question(book, lot, {++book.counters.orders_created, station, {}},
                 describe_undone_step(book, lot, station),

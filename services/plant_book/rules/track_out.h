@@ -33,6 +33,11 @@ Result<void> carry_out(Change& change, const AbortStep& abort);
 Result<void> carry_out(Change& change, const UndoTrackOut& undo);
 Result<void> carry_out(Change& change, const ConfirmRun& confirm);
 
+/// Checks that `more_runs` fit into ManualState::unsent_runs. Errors: kLimit.
+Result<void> check_run_backlog(const Book& book, std::size_t more_runs);
+/// Dates a run's values, and queues it for the sensor history.
+void queue_run(Book& book, ManualRun run);
+
 /// Stores a tool's result until the lots are tracked out. Requires: needs_typed_values().
 void await_track_out(Book& book, Order& order, const OrderDone& done, PlantTime started_ms);
 

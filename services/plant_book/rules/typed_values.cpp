@@ -62,33 +62,6 @@ Result<double> parse_typed_value(const stations::Measurement& quantity, std::str
                  quantity.name, excerpt(text));
 }
 
-Result<std::vector<stations::SiteResult>> parse_sites(const PlannedMeasurement& planned,
-                                                      std::string_view text) {
-  const auto count = static_cast<std::size_t>(std::ranges::count(text, ',')) + 1;
-  const bool has_any_count = planned.sites == PlannedMeasurement::kAnySites;
-  if (has_any_count ? count > stations::limits::kMaxTypedSites : count != planned.sites) {
-    return invalid(cause::kValuesInvalid,
-                   "{} needs {}{} per wafer, not {}; separate the sites with commas, and use a "
-                   "decimal point",
-                   planned.quantity.name, has_any_count ? "at most " : "",
-                   planned.sites == 1
-                       ? "1 value"
-                       : fmt::format("{} values", has_any_count ? stations::limits::kMaxTypedSites
-                                                                : planned.sites),
-                   count);
-  }
-  std::vector<stations::SiteResult> sites;
-  while (sites.size() < count) {
-    const std::size_t end = std::min(text.find(','), text.size());
-    const Result<double> value =
-        parse_typed_value(planned.quantity, without_blanks(text.substr(0, end)));
-    if (!value) return std::unexpected(value.error());
-    sites.push_back({static_cast<std::uint16_t>(count == 1 ? 0 : sites.size() + 1), *value});
-    text.remove_prefix(std::min(end + 1, text.size()));
-  }
-  return sites;
-}
-
 Result<std::uint8_t> parse_slot(const Lot& lot, std::string_view text) {
   const std::optional<unsigned> slot = parse_whole<unsigned>(text);
   for (const Wafer& wafer : lot.wafers) {
@@ -122,13 +95,12 @@ Result<void> add_item(std::string_view item, std::span<const PlannedMeasurement>
                    "this step has no values to enter; to keep '{}', add it as a comment",
                    excerpt(item));
   }
-  const std::size_t equals = item.find('=');
-  if (equals == std::string_view::npos) {
+  const std::optional<ValueItem> parts = split_value_item(item);
+  if (!parts) {
     return invalid(cause::kValuesInvalid, "cannot read '{}'; enter values like {}", excerpt(item),
                    format_example(plan.front(), lot));
   }
-  const std::size_t at = std::min(item.find('@'), equals);
-  const std::string_view name = without_blanks(item.substr(0, at));
+  const std::string& name = parts->name;
   const auto name_of_quantity = [](const PlannedMeasurement& each) -> const std::string& {
     return each.quantity.name;
   };
@@ -139,9 +111,9 @@ Result<void> add_item(std::string_view item, std::span<const PlannedMeasurement>
                    excerpt(name), fmt::join(names.begin(), names.end(), ", "));
   }
   Result<std::uint8_t> slot = std::uint8_t{0};
-  if (at < equals) slot = parse_slot(lot, without_blanks(item.substr(at + 1, equals - at - 1)));
+  if (parts->has_slot) slot = parse_slot(lot, parts->slot);
   if (!slot) return std::unexpected(slot.error());
-  auto sites = parse_sites(*planned, item.substr(equals + 1));
+  auto sites = parse_sites(*planned, parts->values);
   if (!sites) return std::unexpected(sites.error());
   SitesBySlot& known = values[static_cast<std::size_t>(planned - plan.begin())];
   if (known.emplace(*slot, std::move(*sites)).second) return {};
@@ -175,6 +147,45 @@ Result<std::vector<stations::WaferResult>> complete_sample(const PlannedMeasurem
 }
 
 }  // namespace
+
+std::optional<ValueItem> split_value_item(std::string_view item) {
+  const std::size_t equals = item.find('=');
+  if (equals == std::string_view::npos) return std::nullopt;
+  const std::size_t at = std::min(item.find('@'), equals);
+  ValueItem parts{std::string(without_blanks(item.substr(0, at))),
+                  {},
+                  std::string(without_blanks(item.substr(equals + 1))),
+                  at < equals};
+  if (parts.has_slot) parts.slot = without_blanks(item.substr(at + 1, equals - at - 1));
+  return parts;
+}
+
+Result<std::vector<stations::SiteResult>> parse_sites(const PlannedMeasurement& planned,
+                                                      std::string_view text) {
+  const auto count = static_cast<std::size_t>(std::ranges::count(text, ',')) + 1;
+  const bool has_any_count = planned.sites == PlannedMeasurement::kAnySites;
+  if (has_any_count ? count > stations::limits::kMaxTypedSites : count != planned.sites) {
+    return invalid(cause::kValuesInvalid,
+                   "{} needs {}{} per wafer, not {}; separate the sites with commas, and use a "
+                   "decimal point",
+                   planned.quantity.name, has_any_count ? "at most " : "",
+                   planned.sites == 1
+                       ? "1 value"
+                       : fmt::format("{} values", has_any_count ? stations::limits::kMaxTypedSites
+                                                                : planned.sites),
+                   count);
+  }
+  std::vector<stations::SiteResult> sites;
+  while (sites.size() < count) {
+    const std::size_t end = std::min(text.find(','), text.size());
+    const Result<double> value =
+        parse_typed_value(planned.quantity, without_blanks(text.substr(0, end)));
+    if (!value) return std::unexpected(value.error());
+    sites.push_back({static_cast<std::uint16_t>(count == 1 ? 0 : sites.size() + 1), *value});
+    text.remove_prefix(std::min(end + 1, text.size()));
+  }
+  return sites;
+}
 
 Result<stations::JobResults> parse_typed_values(std::string_view list,
                                                 std::span<const PlannedMeasurement> plan,

@@ -12,6 +12,20 @@
 
 namespace cohort::services::dispatch {
 
+/// The parts of an item "NAME[@SLOT]=VALUES".
+struct ValueItem {
+  std::string name;
+  std::string slot;
+  std::string values;
+  bool has_slot = false;
+};
+/// Returns no value if the item has no "=".
+std::optional<ValueItem> split_value_item(std::string_view item);
+
+/// Parses one wafer's values, which are separated by commas. Errors: kInvalidArgument.
+Result<std::vector<stations::SiteResult>> parse_sites(const stations::PlannedMeasurement& planned,
+                                                      std::string_view text);
+
 /// Parses a catalog::TextList of items "NAME[@SLOT]=VALUE[,VALUE...]", with one value per site. A
 /// verdict is "pass" or "fail". Without a slot, a verdict applies to all wafers that have none of
 /// their own, and numbers belong to one unidentified wafer.

@@ -9,6 +9,8 @@
 #include "platform/base/assert.h"
 #include "platform/base/feature_table.h"
 #include "platform/base/instrument.h"
+#include "services/plant_book/rules/attributes.h"
+#include "services/plant_book/rules/closed_lots.h"
 #include "services/plant_book/rules/derived_rules.h"
 #include "services/plant_book/rules/holds.h"
 #include "services/plant_book/rules/level4_copied_rules.h"
@@ -18,6 +20,7 @@
 #include "services/plant_book/rules/records.h"
 #include "services/plant_book/rules/route_change.h"
 #include "services/plant_book/rules/routes.h"
+#include "services/plant_book/rules/track_out.h"
 #include "services/plant_book/rules/wafer_results.h"
 #include "services/plant_book/state/stockers.h"
 #include "services/plant_book/state/wafer_groups.h"
@@ -231,6 +234,63 @@ void record_scrap(Book& book, Lot& lot, const std::vector<Wafer>& wafers,
   }
 }
 
+Result<void> scrap_wafers(Change& change, Lot& lot, const ScrapWafers& scrap) {
+  Book& book = change.book;
+  const auto broken = take_wafers(book, lot, scrap.wafers, scrap.from_slots);
+  if (!broken) return std::unexpected(broken.error());
+  if (book.rules().has(feature::kGenealogy)) record_scrap(book, lot, *broken, scrap.reason);
+  if (book.rules().has(feature::kLotRecords)) change.applied.scrapped_wafers = std::ssize(*broken);
+  add_note(book, lot, NoteKind::kScrap,
+           {fmt::format("{} of lot {}", format_wafer_slots(*broken), lot.id), scrap.reason});
+  return {};
+}
+
+/// The lot stays finished, because it has been counted as an out.
+Result<void> scrap_finished_wafers(Change& change, const ScrapWafers& scrap) {
+  if (auto valid = check_reason(change.book, scrap.reason); !valid) return valid;
+  return amend_finished_lot(change, scrap.lot, [&](Lot& lot) -> Result<void> {
+    if (auto done = scrap_wafers(change, lot, scrap); !done || !lot.wafers.empty()) return done;
+    for (const Hold& hold : std::exchange(lot.holds, {}))
+      add_note(change.book, lot, NoteKind::kRelease, {hold.reason, scrap.reason, hold.number});
+    lot.facts.awaits_shipment = false;
+    return {};
+  });
+}
+
+/// Finds an idle lot, or one in a step that people track out. If that step would lose its last
+/// wafer, ends it as unfinished.
+Result<Lot*> find_scrappable(Change& change, const ScrapWafers& scrap) {
+  Book& book = change.book;
+  const Lot* const known = book.lot(scrap.lot);
+  if (!book.rules().has(feature::kLotRecords) || known == nullptr || known->order == 0 ||
+      !book.manual.open_steps.contains(scrap.lot)) {
+    return find_idle(book, scrap.lot, scrap.reason);
+  }
+  if (auto valid = check_reason(book, scrap.reason); !valid) return std::unexpected(valid.error());
+  Lot rest = *known;
+  const auto broken = take_wafers(book, rest, scrap.wafers, scrap.from_slots);
+  if (!broken) return std::unexpected(broken.error());
+  Lot& lot = book.active.at(scrap.lot);
+  if (!rest.wafers.empty()) {
+    const auto is_broken = [&broken](const auto& each) {
+      return std::ranges::count(*broken, each.slot, &Wafer::slot) > 0;
+    };
+    stations::JobResults& reported = book.manual.open_steps.at(lot.id).tool_results;
+    for (auto& entry : reported.entries) std::erase_if(entry.wafers, is_broken);
+    for (auto& outcomes : reported.outcomes) std::erase_if(outcomes.wafers, is_broken);
+    return &lot;
+  }
+  const AbortStep abort{.lot = lot.id, .step = lot.step, .reason = scrap.reason};
+  if (auto aborted = carry_out(change, abort); !aborted) return std::unexpected(aborted.error());
+  const std::string station = lot.question.station;
+  const std::uint32_t hold = lot.question.hold;
+  close_question(book, lot);
+  record_unfinished_job(book, lot, station, scrap.reason);
+  lot.notes.back().hold = hold;
+  std::erase(change.applied.held, lot.id);
+  return &lot;
+}
+
 }  // namespace
 
 std::vector<Wafer> new_wafers(std::uint64_t lot) {
@@ -296,6 +356,7 @@ Result<void> carry_out(Change& change, const SplitLot& split) {
                    lot.id, lot.wafers.size(), lot.wafers.size() - 1);
   }
   book.manual.undo_points.erase(lot.id);
+  outdate_bases(book);
   add_note(book, lot, NoteKind::kSplit,
            {fmt::format("{} of lot {} to lot {}", format_wafer_slots(*gone), lot.id, name),
             split.reason});
@@ -344,6 +405,8 @@ Result<void> carry_out(Change& change, const MergeLot& merge) {
   }
   if (change.book.rules().has(feature::kGenealogy)) record_merge(change.book, whole, gone);
   change.book.manual.undo_points.erase(whole.id);
+  outdate_bases(change.book);
+  merge_attributes(change, whole, gone);
   for (const Wafer& wafer : gone.wafers) {
     const std::string_view id = gone.ids.find(wafer);
     if (!id.empty()) whole.ids.wafers.push_back({wafer.lot, wafer.number, std::string(id)});
@@ -371,15 +434,11 @@ Result<void> carry_out(Change& change, const MergeLot& merge) {
 }
 
 Result<void> carry_out(Change& change, const ScrapWafers& scrap) {
-  const auto found = find_idle(change.book, scrap.lot, scrap.reason);
+  if (may_await_shipment(change.book, scrap.lot)) return scrap_finished_wafers(change, scrap);
+  const auto found = find_scrappable(change, scrap);
   if (!found) return std::unexpected(found.error());
   Lot& lot = **found;
-  const auto broken = take_wafers(change.book, lot, scrap.wafers, scrap.from_slots);
-  if (!broken) return std::unexpected(broken.error());
-  if (change.book.rules().has(feature::kGenealogy))
-    record_scrap(change.book, lot, *broken, scrap.reason);
-  add_note(change.book, lot, NoteKind::kScrap,
-           {fmt::format("{} of lot {}", format_wafer_slots(*broken), lot.id), scrap.reason});
+  if (auto done = scrap_wafers(change, lot, scrap); !done) return done;
   change.book.manual.undo_points.erase(lot.id);
   drop_absent_wafers(lot);
   update_rules(change.book, lot);

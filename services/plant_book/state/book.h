@@ -24,6 +24,7 @@
 #include "services/plant_book/types/equipment_state.h"
 #include "services/plant_book/types/lot.h"
 #include "services/plant_book/types/manual_state.h"
+#include "services/plant_book/types/record_commands.h"
 #include "services/plant_book/types/start_state.h"
 #include "stations/equipment.h"
 #include "stations/host/recipe_format.h"
@@ -270,6 +271,7 @@ struct Book {
   Attachments attachments;
   std::vector<BookChart> charts;  ///< The saved control charts, sorted by name.
   ManualState manual;
+  RecordState records;
   /// True once any lot has had a box or wafer ID. Other plants need not search for such IDs.
   bool has_own_ids = false;
   std::set<std::uint64_t> imported_rows;  ///< Hashes of all rows that ImportLots has loaded.
@@ -323,11 +325,12 @@ struct Applied {
   std::vector<std::string> released;   ///< lots that entered the plant
   std::vector<std::string> finished;   ///< lots that left it
   std::vector<std::string> held;       ///< lots that came to a hold
-  std::vector<std::string> resumed;    ///< Lots whose hold ended because its wafers have left.
+  std::vector<std::string> resumed;    ///< Lots whose hold ended without a release by name.
   std::vector<Warning> warned;         ///< new ones
   std::vector<Warning> calmed;         ///< that are over
   std::vector<ArchiveEntry> archived;  ///< that have left the book for the archives
   std::vector<ManualRun> manual_runs;  ///< Steps that were tracked out, or whose record was voided.
+  std::int64_t scrapped_wafers = 0;    ///< Zero without feature::kLotRecords.
   std::uint32_t planned = 0;           ///< lots added to the plan
   bool repeated = false;               ///< the order was over already; no change
   /// The command was refused; what the time alone led to has happened all the same.

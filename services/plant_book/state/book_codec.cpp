@@ -10,6 +10,7 @@
 #include "services/plant_book/state/manual_fields.h"
 #include "services/plant_book/state/operation_fields.h"
 #include "services/plant_book/state/process_rule_fields.h"
+#include "services/plant_book/state/record_fields.h"
 #include "services/plant_book/types/limits.h"
 #include "stations/model/limits.h"
 
@@ -184,7 +185,7 @@ bool has_complete_history(const ArchiveContent& content) {
   if (past == nullptr) return false;
   const Lot& lot = past->lot;
   return !lot.notes.empty() || lot.last_hold != 0 || lot.job != StepDetails() ||
-         !lot.groups.empty() || lot.ids != LotIds() ||
+         !lot.groups.empty() || lot.ids != LotIds() || lot.facts != LotFacts() ||
          std::ranges::any_of(lot.history, has_details);
 }
 
@@ -342,6 +343,7 @@ Bytes encode_book(const Book& book) {
     if (book.rules().has(feature::kLotImport)) import_fields(io, book);
     if (book.rules().has(feature::kLostPeriods)) loss_fields(io, book);
     if (book.rules().has(feature::kOperationIdentity)) identity_fields(io, book);
+    if (book.rules().has(feature::kLotRecords)) record_fields(io, book);
     const bool has_usual_waits = !book.waits.usual_ms.empty();
     if (!book.bodies.empty() || has_usual_waits) approved_bodies(io, book);
     if (has_usual_waits) io(at_most(stations::limits::kFamilies, book.waits.usual_ms));
@@ -383,12 +385,27 @@ Result<Book> decode_book(ByteView bytes) {
     if (book.rules().has(feature::kLotImport)) import_fields(io, book);
     if (book.rules().has(feature::kLostPeriods)) loss_fields(io, book);
     if (book.rules().has(feature::kOperationIdentity)) identity_fields(io, book);
+    if (book.rules().has(feature::kLotRecords)) record_fields(io, book);
     if (in.left() > 0) approved_bodies(io, book);
     if (in.left() > 0) io(at_most(stations::limits::kFamilies, book.waits.usual_ms));
   }
   if (auto finished = in.finish(); !finished) return std::unexpected(finished.error());
   mark_manual_tools(book);
   return book;
+}
+
+Bytes encode_basis(const RecordBasis& basis) {
+  wire::Encoder out;
+  wire::ByteWriter{out}(basis);
+  return out.take();
+}
+
+Result<RecordBasis> decode_basis(ByteView bytes) {
+  wire::Decoder in(bytes);
+  RecordBasis basis;
+  stored_data_reader(in)(basis);
+  if (auto finished = in.finish(); !finished) return std::unexpected(finished.error());
+  return basis;
 }
 
 Bytes encode_content(const ArchiveContent& content) {
@@ -412,6 +429,7 @@ Bytes encode_content(const ArchiveContent& content) {
   if (has_flow) io(past->lot.flow);
   if (has_causes) hold_cause_fields(io, past->lot);
   if (has_history) entry_history_fields(io, content);
+  if (past != nullptr && past->lot.facts != LotFacts()) io(past->lot.facts);
   return out.take();
 }
 
@@ -438,6 +456,10 @@ Result<ArchiveContent> decode_content(ByteView bytes) {
   if (past != nullptr && in.left() > 0) hold_cause_fields(io, past->lot);
   if (in.left() > 0) {
     entry_history_fields(io, content);
+    if (past != nullptr && in.left() > 0) {
+      io(past->lot.facts);
+      if (past->lot.facts == LotFacts()) in.fail("unexpected bytes after the lot");
+    }
     if (!has_complete_history(content)) in.fail("unexpected bytes after the entry");
   }
   if (auto finished = in.finish(); !finished) return std::unexpected(finished.error());

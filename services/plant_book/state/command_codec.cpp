@@ -84,8 +84,18 @@ bool has_obstacle_cause(const Command& command) {
   return waits != nullptr && !waits->cause.empty();
 }
 
+bool has_record_options(const ReleaseLots& start) {
+  return !start.attributes.empty() || start.at_ms || !start.reason.empty();
+}
+
+/// Returns true if the encoding has the IDs, which precede the options of level 6.
 bool has_start_ids(const ReleaseLots& start) {
-  return !start.box.empty() || !start.wafer_ids.empty();
+  return !start.box.empty() || !start.wafer_ids.empty() || has_record_options(start);
+}
+
+void start_record_fields(auto io, Of<ReleaseLots> auto& start) {
+  constexpr std::uint32_t kAnyLength = std::numeric_limits<std::uint32_t>::max();
+  io(at_most(kAnyLength, start.attributes), start.at_ms, at_most(kAnyLength, start.reason));
 }
 
 void start_id_fields(auto io, Of<ReleaseLots> auto& start) {
@@ -125,9 +135,11 @@ bool has_release3_file(const Command& command) {
   return use != nullptr && use->has_release3_file;
 }
 
-bool resolves_step(const Command& command) {
+bool has_level6_options(const Command& command) {
+  if (const auto* const start = std::get_if<ReleaseLots>(&command))
+    return has_record_options(*start);
   const auto* const track_out = std::get_if<TrackOut>(&command);
-  return track_out != nullptr && track_out->resolves;
+  return track_out != nullptr && (track_out->resolves || !track_out->source.empty());
 }
 
 /// Reads the edition, which ends an encoded model if it has one.
@@ -168,19 +180,27 @@ void appended_fields(auto io, Of<Command> auto& command) {
   } else if (auto* const use = std::get_if<UseLevel>(&command)) {
     io(use->has_release3_file);
   } else if (auto* const track_out = std::get_if<TrackOut>(&command)) {
-    io(track_out->resolves);
+    io(track_out->resolves, at_most(std::numeric_limits<std::uint32_t>::max(), track_out->source));
   }
 }
 
 bool has_appended_fields(const Command& command) {
   return has_wafer_values(command) || has_named_values(command) || has_process_rules(command) ||
          has_hold_cause(command) || has_obstacle_cause(command) || has_later_options(command) ||
-         has_level5_model_change(command) || has_release3_file(command) || resolves_step(command);
+         has_level5_model_change(command) || has_release3_file(command) ||
+         has_level6_options(command);
 }
 
 }  // namespace
 
 void drop_later_options(Command& command, std::uint32_t level) {
+  if (FeatureSet(level).has(feature::kLotRecords)) return;
+  if (auto* const track_out = std::get_if<TrackOut>(&command)) track_out->source.clear();
+  if (auto* const start = std::get_if<ReleaseLots>(&command)) {
+    start->attributes.clear();
+    start->at_ms.reset();
+    start->reason.clear();
+  }
   if (FeatureSet(level).has(feature::kDerivedRules)) return;
   if (auto* const start = std::get_if<ReleaseLots>(&command)) {
     start->due_ms = 0;
@@ -197,7 +217,7 @@ void drop_later_options(Command& command, std::uint32_t level) {
 
 std::uint32_t level_of(const Command& command) {
   if (has_edition(command) || has_release3_file(command)) return feature::kEditions.level;
-  if (resolves_step(command)) return feature::kPastRestrictions.level;
+  if (has_level6_options(command)) return feature::kPastRestrictions.level;
   if (has_later_options(command)) return feature::kDerivedRules.level;
   if (has_level5_model_change(command)) return feature::kOperations.level;
   if (has_obstacle_cause(command)) return feature::kCauses.level;
@@ -259,6 +279,7 @@ Bytes encode_command(const Command& command) {
   const auto* const start = std::get_if<ReleaseLots>(&command);
   if (start != nullptr && has_later_options(command)) io(start->due_ms);
   if (start != nullptr && has_start_ids(*start)) start_id_fields(io, *start);
+  if (start != nullptr && has_record_options(*start)) start_record_fields(io, *start);
   return out.take();
 }
 
@@ -286,7 +307,11 @@ Result<Command> decode_command(ByteView bytes) {
       io(start->due_ms);
       const bool has_ids = in.left() > 0;
       if (has_ids) start_id_fields(io, *start);
-      if (has_ids ? !has_start_ids(*start) : start->due_ms == 0)
+      const bool has_options = in.left() > 0;
+      if (has_options) start_record_fields(io, *start);
+      if (has_options ? !has_record_options(*start)
+          : has_ids   ? !has_start_ids(*start)
+                      : start->due_ms == 0)
         in.fail("unexpected bytes after the command");
     }
     if (!has_appended_fields(command)) in.fail("unexpected bytes after the command");

@@ -39,10 +39,19 @@ void fields(auto& io, Of<StepDetails> auto& x) {
   }
   io(at_most(limits::kMaxMaterials, x.materials), x.started_by);
 }
+/// Lists a whole step record, including what later levels have added.
+void whole_record_fields(auto& io, Of<StepRecord> auto& x) {
+  io(x, x.values, x.details, at_most(limits::kMaxQuantities, x.quantities));
+  io(at_most(limits::kWafersPerLot, x.outcomes));
+}
 void fields(auto& io, Of<LotNote> auto& x) {
   io(x.kind, x.history_size, step(x.step), x.at_ms, x.hold, x.station, x.text, reason(x.reason));
   io(x.details);
   if (x.kind == NoteKind::kVoid) io(x.void_records);
+  if (x.kind != NoteKind::kAmendment) return;
+  io(x.amended_position, wire::elements(1, x.amended, [](auto& each, auto& record) {
+       whole_record_fields(each, record);
+     }));
 }
 void fields(auto& io, Of<WaferId> auto& x) {
   io(x.lot, x.number, x.id);

@@ -78,8 +78,15 @@ struct InheritedSteps {
 struct Purge {
   PlantTime before_ms = 0;
 };
+/// A change to a lot that is already archived.
+struct AmendedLot {
+  /// The new notes, and the new state of the fields that apply_to() copies.
+  Lot lot;
+
+  void apply_to(Lot& archived) const;
+};
 /// The payload of an entry. The variant index is stored, so do not reorder the alternatives.
-using ArchiveContent = std::variant<ArchivedLot, ArchivedSteps, InheritedSteps, Purge>;
+using ArchiveContent = std::variant<ArchivedLot, ArchivedSteps, InheritedSteps, Purge, AmendedLot>;
 
 struct ArchiveEntry {
   std::uint64_t number = 0;  ///< Sequence number of the entry, starting at 1.
@@ -110,6 +117,8 @@ bool has_excess_history(const Book& book, const Lot& lot);
 /// after it, so that newly closed lots are still in the book when the command's news items are
 /// posted.
 void archive_excess(Change& change);
+/// Stores the changes to an archived lot. `lot` has only its new notes.
+void archive_amendment(Change& change, const Lot& lot);
 /// Records that `lot` was split from `parent` and inherits its archived steps and notes.
 void inherit_steps(Change& change, const Lot& lot, const Lot& parent);
 

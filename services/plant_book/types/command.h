@@ -27,6 +27,7 @@
 #include "services/plant_book/types/lot.h"
 #include "services/plant_book/types/lot_values.h"
 #include "services/plant_book/types/manual_commands.h"
+#include "services/plant_book/types/record_commands.h"
 #include "services/plant_book/types/route_edit.h"
 #include "services/plant_book/types/start_state.h"
 #include "stations/host/recipe_format.h"
@@ -56,6 +57,10 @@ struct ReleaseLots {
   /// The IDs of a single lot, as in LabelLot. See drop_later_options().
   std::string box = {};
   catalog::TextList wafer_ids = {};
+  // The remaining fields need feature::kLotRecords.
+  catalog::TextList attributes = {};              ///< As in SetAttributes.
+  std::optional<PlantTime> at_ms = std::nullopt;  ///< The real time of a late entry.
+  std::string reason = {};                        ///< Required for a late entry.
 
   static constexpr const char* kCommand = "release";
   static void fields(auto& io, auto& x) {
@@ -68,6 +73,8 @@ struct ReleaseLots {
       io.unless_default("step", x.options.step);
       io.unless_default("due_ms", x.due_ms);
       io.unless_default("box", x.box), io.unless_default("wafer_ids", x.wafer_ids);
+      io.unless_default("attributes", x.attributes), io("at_ms", x.at_ms);
+      io.unless_default("reason", x.reason);
     }
   }
 };
@@ -109,7 +116,7 @@ struct ReleaseHold {
     if constexpr (!requires { io.kIsBinary; }) io.unless_default("reason", x.reason);
   }
 };
-/// A person's comment, which is appended to the history of an active lot.
+/// A person's comment, which is appended to the history of a lot.
 struct CommentLot {
   std::string lot;
   std::string text;
@@ -604,13 +611,14 @@ using Command = std::variant<
     ReconcileTool, SetConnections, RecordRequest, SkipStep, DedicateLot, QualifyTool, CompletePm,
     CommentLot, SetCharts, ReportChartResults, HoldForChart, WaiveChartCheck, TrackIn, TrackOut,
     AbortStep, UndoTrackOut, ConfirmRun, LabelLot, ImportLots, EditRoute, NoteDataLoss, ResumePlant,
-    RecordLostPeriod, CloseLostPeriod, ShiftDueDates, ConfirmClock, UpdateRoutes>;
+    RecordLostPeriod, CloseLostPeriod, ShiftDueDates, ConfirmClock, UpdateRoutes, LoadRecords,
+    CorrectStep, ShipLot, SetAttributes, BlockMaterial, UnblockMaterial, SetMaterialExpiry>;
 
 /// Returns the level that a plant needs for the command, from its type and its fields.
 std::uint32_t level_of(const Command& command);
 
-/// Clears the options that level 5 adds to released commands, if `level` is lower. Older members
-/// ignore these message fields, and their rules need no such options.
+/// Clears the options that levels 5 and 6 add to released commands, if `level` is lower. Older
+/// members ignore these message fields, and their rules need no such options.
 void drop_later_options(Command& command, std::uint32_t level);
 
 Bytes encode_command(const Command& command);

@@ -12,7 +12,7 @@ HoldCause hold_cause(const Hold& hold) {
 }
 
 catalog::Recommendation recommend_for(const Lot& lot, const Hold& hold) {
-  if (is_over(lot.state)) return {};
+  if (is_over(lot.state) && !lot.facts.awaits_shipment) return {};
   const bool is_question = lot.question.order != 0 && lot.question.hold == hold.number;
   if (is_question || (!lot.unresolved.wafers.empty() && lot.unresolved.hold == hold.number)) {
     return {"lots resolve", {{"lot", lot.id}}};

@@ -59,6 +59,13 @@ inline constexpr std::size_t kMaxMaterials = 16;   ///< Maximum per step.
 inline constexpr std::size_t kMaxQuantities = 64;  ///< Maximum per step.
 /// Number of runs that may wait to be copied to the sensor history before track-outs are refused.
 inline constexpr std::size_t kMaxUnsentRuns = 10'000;
+inline constexpr std::size_t kMaxAttributes = 32;  ///< Maximum per lot.
+inline constexpr std::size_t kMaxAttributeValueBytes = 256;
+inline constexpr std::size_t kMaxHeldFinishedLots = 20'000;
+/// Maximum number of batches and masks that are blocked or have an expiry date.
+inline constexpr std::size_t kMaxMaterialRules = 20'000;
+/// Maximum number of lots that one correction reaches through splits and merges.
+inline constexpr std::size_t kMaxRelatedLots = 500;
 /// Number of recent visits that wafers remember for rules that may be added later.
 inline constexpr std::size_t kRecentVisits = 6;
 inline constexpr std::size_t kShortBatchesListed = 1'000;

@@ -47,6 +47,35 @@ bool has_begun(const Lot& lot, const Hold& hold) {
 
 }  // namespace
 
+void apply_amendments(std::vector<StepRecord>& steps, const std::vector<LotNote>& notes) {
+  for (const LotNote& note : notes) {
+    if (note.amended.empty() || note.amended_position >= steps.size()) continue;
+    StepRecord& record = steps[note.amended_position];
+    // The positions are shifted if the archive has lost some of the lot's steps.
+    if (record.step == note.amended.front().step && record.pass == note.amended.front().pass)
+      record = note.amended.front();
+  }
+}
+
+std::vector<bool> find_void_records(std::size_t steps, const std::vector<LotNote>& notes) {
+  std::vector<bool> is_void(steps);
+  for (const LotNote& note : notes) {
+    const std::size_t end = std::min<std::size_t>(note.history_size, steps);
+    for (std::size_t at = end - std::min<std::size_t>(end, note.void_records); at < end; ++at)
+      is_void[at] = true;
+  }
+  return is_void;
+}
+
+SplitLots lots_of_split(const LotNote& note) {
+  // The text ends with "lot PARENT to lot CHILD", and lot names have no spaces.
+  constexpr std::string_view kSeparator = " to lot ";
+  const std::size_t end = note.text.rfind(kSeparator);
+  if (note.kind != NoteKind::kSplit || end == std::string::npos || end == 0) return {};
+  const std::size_t start = note.text.rfind(' ', end - 1) + 1;
+  return {note.text.substr(start, end - start), note.text.substr(end + kSeparator.size())};
+}
+
 const PendingCheck* awaited_check(const Lot& lot) {
   for (const WaferGroup& group : lot.groups) {
     for (const PendingCheck& check : group.past.pending_checks) {

@@ -194,10 +194,13 @@ enum class NoteKind : std::uint8_t {
   kSplit,
   kMerge,
   kScrap,
+  kAmendment,  ///< A corrected version of an earlier step record.
+  kShipment,
 };
 constexpr auto words(NoteKind) {
   return std::to_array<std::string_view>({"comment", "hold", "release", "waiver", "correction",
-                                          "unfinished-job", "void", "split", "merge", "scrap"});
+                                          "unfinished-job", "void", "split", "merge", "scrap",
+                                          "amendment", "shipment"});
 }
 
 /// An entry of a lot's history other than a step.
@@ -213,6 +216,9 @@ struct LotNote {
   std::string reason;      ///< The reason that a person gave for a decision.
   StepDetails details;     ///< Details of `step`, with the note's user and time.
   std::uint32_t void_records = 0;  ///< Number of step records that a kVoid note voids.
+  /// The record that a kAmendment note puts in the place of the one at `amended_position`.
+  std::vector<StepRecord> amended = {};
+  std::uint32_t amended_position = 0;
   bool operator==(const LotNote&) const = default;
 
   /// Returns true if the note voids the step record at this position in the lot's history.
@@ -331,6 +337,30 @@ struct LotIds {
   }
 };
 
+struct Shipment {
+  PlantTime at_ms = 0;
+  std::int64_t utc_ms = 0;
+  std::string recipient;
+  std::string reference;
+  std::string user;
+  bool operator==(const Shipment&) const = default;
+};
+
+/// What reports and shipping need to know of a lot. Empty without feature::kLotRecords.
+struct LotFacts {
+  std::map<std::string, std::string> attributes;
+  std::int64_t started_utc_ms = 0;  ///< Unix time; zero if unknown.
+  std::int64_t closed_utc_ms = 0;
+  std::uint8_t started_wafers = 0;  ///< Zero if unknown.
+  std::uint8_t closed_wafers = 0;   ///< Includes those that were scrapped after the finish.
+  bool is_imported = false;
+  /// True from the finish to the shipment, with strict::kShipments. Such a lot takes holds.
+  bool awaits_shipment = false;
+  bool has_amendments = false;  ///< True if the history has a kAmendment note.
+  std::optional<Shipment> shipment;
+  bool operator==(const LotFacts&) const = default;
+};
+
 struct Lot {
   std::string id;
   std::uint64_t serial = 0;  ///< order of release: ties are broken by it
@@ -374,8 +404,26 @@ struct Lot {
   LotIds ids = {};
   UnresolvedWafers unresolved = {};
   std::vector<PastRestriction> past_holds = {};  ///< Those that a late entry can still overlap.
+  LotFacts facts = {};
   bool operator==(const Lot&) const = default;
 };
+
+/// Returns true if the lot has finished, and a hold prevents its shipment.
+inline bool is_held_after_finish(const Lot& lot) {
+  return lot.facts.awaits_shipment && !lot.holds.empty();
+}
+
+/// Replaces each step record with its latest corrected version. Requires: both lists are complete.
+void apply_amendments(std::vector<StepRecord>& steps, const std::vector<LotNote>& notes);
+/// Returns a flag for each of the first `steps` records, which is true if the record is void.
+std::vector<bool> find_void_records(std::size_t steps, const std::vector<LotNote>& notes);
+
+struct SplitLots {
+  std::string parent;
+  std::string child;
+};
+/// Returns the lots that a kSplit note names.
+SplitLots lots_of_split(const LotNote& note);
 
 /// Returns true if the archive has steps or notes of the lot.
 inline bool has_archived_history(const Lot& lot) {

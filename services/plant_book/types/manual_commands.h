@@ -55,13 +55,17 @@ struct TrackOut {
   /// True if the track-out resolves the step, and has a second person's approval where one is
   /// needed.
   bool resolves = false;
+  std::string source =
+      {};  ///< The file that the values were read from. Needs feature::kLotRecords.
 
   static constexpr const char* kCommand = "track-out";
   static void fields(auto& io, auto& x) {
     io("lot", x.lot), io("step", x.step), io("pass", x.pass), io.unless_default("values", x.values);
     io.unless_default("comment", x.comment), io("at_ms", x.at_ms);
     io.unless_default("reason", x.reason);
-    if constexpr (!requires { io.kIsBinary; }) io.unless_default("resolve", x.resolves);
+    if constexpr (!requires { io.kIsBinary; }) {
+      io.unless_default("resolve", x.resolves), io.unless_default("source", x.source);
+    }
   }
 };
 

@@ -111,6 +111,8 @@ Result<Member<SchedulingService>> make(client::Host& host, services::MemberOptio
   set_restore(*marker, options);
   if (host.plant().sites.size() == 1) options.local_losses = [&host] { return local_losses(host); };
   options.has_release3_file = file->safety.is_release3_file;
+  options.has_sensor_service =
+      std::ranges::count(host.plant().services, "sensors", &config::Service::name) > 0;
   std::random_device random;
   options.random_seed = std::uniform_int_distribution<std::uint64_t>()(random);
   if (const std::int64_t years = host.plant().plant.lots_kept_years; years != 0) {

@@ -17,6 +17,14 @@ cohort_add_library(traveler LAYER services_cli COLD
   DEPS base calendar catalog cli_words dispatch services_protocols stations
   EXTERNAL fmt::fmt ${COHORT_ZINT})
 
+# Exports, reports and certificates from lot records, and the reader of result files.
+cohort_add_library(lot_reports LAYER services_cli COLD
+  SOURCES records/certificate.cpp records/certificate.h records/lot_events.cpp records/lot_events.h records/period_report.cpp
+    records/period_report.h records/record_tables.cpp records/record_tables.h records/result_file.cpp records/result_file.h
+  DEPS base calendar catalog cli_words dispatch readings_import services_protocols shift simulation_report stations table_cells
+    table_files table_reader wire
+  EXTERNAL fmt::fmt)
+
 # Reads logs with the options of `history import`, for the command line and the console.
 cohort_add_library(log_files LAYER services_cli COLD
   SOURCES history/import_files.cpp history/import_files.h history/log_files.cpp history/api.h
@@ -79,10 +87,11 @@ cohort_add_library(cli LAYER services_cli COLD
     sites/clock_command.cpp sites/disk_command.cpp sites/drain_command.cpp sites/log_commands.cpp sites/plant_commands.cpp
     sites/service_commands.cpp sites/site_commands.cpp sites/tool_commands.cpp sites/transaction_commands.cpp
     users/approve_command.cpp users/approve_command.h users/audit_commands.cpp users/audit_rows.cpp users/audit_rows.h
-    users/people_commands.cpp
+    users/people_commands.cpp records/lot_record_commands.cpp records/lot_record_commands.h records/values_option.cpp
+    records/values_option.h sheet_output.cpp sheet_output.h
   DEPS cli_logs cli_models client_adapters tools aggregate lot_lineage services_protocols operators_service dispatch secs stations
     stations_config integration integration_adapters sensors_config gateways_config postgres_archive record retention_client playback
-    shift planning charts_client commands wip_sheet traveler
+    shift planning charts_client commands wip_sheet traveler lot_reports
   EXTERNAL fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json)
 
 cohort_add_executable(cohort LAYER services_cli SOURCES app/main.cpp DEPS cli)

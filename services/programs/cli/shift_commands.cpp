@@ -2,8 +2,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cctype>
-#include <ranges>
 
 #include "services/clients/recorder/api.h"
 #include "services/clients/shift/reader.h"
@@ -13,6 +11,7 @@
 #include "services/programs/cli/commands.h"
 #include "services/programs/cli/option_rules.h"
 #include "services/programs/cli/output_path.h"
+#include "services/programs/cli/sheet_output.h"
 #include "services/programs/cli/show.h"
 
 namespace cohort::cli {
@@ -53,48 +52,6 @@ std::string format_shift_time(WallTime time) {
   return calendar().format(time, /*with_seconds=*/true);
 }
 
-Table make_section_table(const shift::Sheet::Section& section) {
-  std::vector<Table::Column> columns;
-  for (std::string heading : section.headings) {
-    for (char& letter : heading) letter = static_cast<char>(std::toupper(letter));
-    columns.push_back({std::move(heading)});
-  }
-  Table table(std::move(columns));
-  for (const shift::Sheet::Row& row : section.rows) {
-    std::vector<std::string> cells = row.cells;
-    if (cells.back().empty()) table.row(cells);
-    // Each line of a note gets its own row.
-    for (const auto line : std::views::split(row.cells.back(), '\n')) {
-      cells.back().assign(line.begin(), line.end());
-      table.row(cells);
-      std::ranges::fill(cells, std::string());
-    }
-  }
-  return table;
-}
-
-void print_sheet(const Context& context, const shift::Sheet& sheet) {
-  context.line(sheet.title);
-  context.line(sheet.interval);
-  for (const std::string& warning : sheet.warnings) context.line(warning);
-  context.line("");
-  for (const auto& [label, value] : sheet.figures)
-    context.line(fmt::format("{:18}{}", label, value));
-  for (const shift::Sheet::Section& section : sheet.sections) {
-    context.line("");
-    context.line(section.title);
-    if (!section.rows.empty()) context.printer->table(make_section_table(section));
-    if (!section.remark.empty()) context.line(harmless(section.remark));
-  }
-}
-
-Result<void> export_sheet(const shift::Sheet& sheet, const std::string& path) {
-  auto file = config::OutputFile::create(path);
-  if (!file) return std::unexpected(file.error());
-  file->stream() << shift::html_page(sheet);
-  return file->commit();
-}
-
 task::Task<Exit> show_shift(Context context, ShiftOptions options) {
   const auto report = co_await shift::read_report(context.process(), options.request);
   if (!report) co_return failed(context, report.error(), false);
@@ -104,7 +61,7 @@ task::Task<Exit> show_shift(Context context, ShiftOptions options) {
   if (options.html.empty()) {
     co_return show(context, report, [&](const auto&) { print_sheet(context, sheet); });
   }
-  if (const Result<void> saved = export_sheet(sheet, options.html); !saved) {
+  if (const Result<void> saved = save_sheet(sheet, options.html); !saved) {
     context.printer->problem(saved.error().text);
     co_return Exit::kRefused;
   }

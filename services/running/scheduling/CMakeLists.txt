@@ -14,6 +14,7 @@ cohort_add_library(scheduling LAYER services INSTRUMENTED
     CUT news/event_backup.cpp news/event_backup.h news/publisher.cpp news/publisher.h driver/command_sender.cpp driver/command_sender.h
     news/tracking_news.cpp news/tracking_news.h driver/manual_run_sender.cpp driver/manual_run_sender.h
     CUT queries/job_matcher.cpp queries/job_matcher.h queries/lot_lookup.cpp queries/lot_lookup.h queries/trace_answers.cpp queries/trace_answers.h storage/job_summary.cpp storage/job_summary.h
+    queries/command_basis.cpp queries/command_basis.h queries/record_answers.cpp queries/record_answers.h
     CUT queries/operate_answers.cpp queries/operate_answers.h queries/family_answers.cpp queries/family_answers.h
   DEPS base wire task store client tools stations sensors dispatch services_protocols service_member
     station_service

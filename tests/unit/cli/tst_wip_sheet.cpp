@@ -218,7 +218,7 @@ class TstWipSheet : public QObject {
     QCOMPARE(locate("B2"), "unknown");
     for (int pass = 0; pass < 2; ++pass) {
       QCOMPARE(locate("K5"), "wafer A-1 5");
-      QCOMPARE(scheduling::find_wafer_id(line.book(), archive.get(), line.lot("A"), fifth), "K5");
+      QCOMPARE(scheduling::WaferNames(line.book(), archive.get(), line.lot("A")).of(fifth), "K5");
       while (archive->update_index().value()) continue;
     }
     QVERIFY(apply(dispatch::LabelLot{"A", "", "2=K5"}));

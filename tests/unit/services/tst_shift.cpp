@@ -179,7 +179,7 @@ class TstShift : public QObject {
         QVERIFY(report.gaps.empty());
         QCOMPARE(report.wip_start.value(), counters[from]["wip"]);
         QCOMPARE(report.wip_end.value(), counters[to]["wip"]);
-        const auto& [moved, starts, outs, late, splits, removed, undone] = report.totals;
+        const auto& [moved, starts, outs, late, splits, removed, undone, imports] = report.totals;
         Counters actual{{"moves", moved},   {"starts", starts},   {"outs", outs}, {"late", late},
                         {"splits", splits}, {"removed", removed}, {"down", 0}};
         for (const auto& row : report.downtime) actual["down"] += row.down_ms;

@@ -399,6 +399,24 @@ class TstToolEvidence : public QObject {
     QCOMPARE(bench.end.value_or(JobStatus()).measured.value_or(0), 10.0);
   }
 
+  void valueAfterTwoUnseenRuns_doesNotCountForQueuedJob() {
+    ToolBench bench(
+        "events = [{ id = 2, means = 'job-complete' }, { id = 5, means = 'measured', value = 15 "
+        "}]");
+    bench.replies["ProcessJob"] = {object_reply("J1", "PRJobState", 0)};
+    bench.start();
+    bench.replies["ProcessJob"] = {""};
+    for (const char* const value : {"<F4 10>", "<F4 900>"}) {
+      bench.emit_event(5, {{15, value}});
+      bench.emit_event(2);
+    }
+    bench.replies["ProcessJob"] = {object_reply("J1", "PRJobState", 4)};
+    bench.state();
+    bench.emit_event(5, {{15, "<F4 901>"}});
+    QCOMPARE(bench.state(), "completed");
+    QCOMPARE(bench.end.value_or(JobStatus()).measured.value_or(0), 0.0);
+  }
+
   void unnamedValueAfterEnd_countsOnlyForMissingWafer() {
     RemoteBench bench(
         "events = [{ id = 2, means = 'job-complete' }, { id = 5, means = 'measured', slot = 14, "

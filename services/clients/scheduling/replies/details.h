@@ -268,12 +268,26 @@ struct Materials {
       io("left_ml", x.left_ml), io("warm_ms", x.warm_ms), io("expires_ms", x.expires_ms);
     }
   };
+  /// A batch or mask that is blocked or has an expiry date.
+  struct Restriction {
+    std::string material;
+    std::string reason;  ///< Empty unless the material is blocked.
+    std::optional<std::int64_t> blocked_ms;
+    std::optional<std::int64_t> expires_ms;
+    bool operator==(const Restriction&) const = default;
+    static void fields(auto& io, auto& x) {
+      io("material", x.material), io.unless_default("reason", x.reason);
+      io("blocked_ms", x.blocked_ms), io("expires_ms", x.expires_ms);
+    }
+  };
   std::vector<Reticle> reticles;
   std::vector<Bottle> bottles;
   std::int64_t plant_time_ms = 0;
+  std::vector<Restriction> restrictions = {};
 
   static void fields(auto& io, auto& x) {
     io("reticles", x.reticles), io("bottles", x.bottles), io("plant_time_ms", x.plant_time_ms);
+    io.unless_default("restrictions", x.restrictions);
   }
 };
 

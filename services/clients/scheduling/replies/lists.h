@@ -51,11 +51,15 @@ struct Lots {
     std::int64_t offset = 0;
     std::int64_t limit = Page::kDefaultLimit;
     WipFilter wip = {};
+    // These two need feature::kLotRecords.
+    std::string attributes = {};  ///< A catalog::TextList of "KEY=VALUE", all of which must match.
+    bool unshipped = false;       ///< Lists only the finished lots that await their shipment.
 
     static void fields(auto& io, auto& x) {
       io.unless_default("state", x.state), io.unless_default("in_plant", x.in_plant);
       io.unless_default("recent", x.recent);
       io("offset", x.offset), io("limit", x.limit), WipFilter::fields(io, x.wip);
+      io.unless_default("attributes", x.attributes), io.unless_default("unshipped", x.unshipped);
     }
   };
   std::int64_t total = 0;

@@ -26,11 +26,30 @@ struct LeadingHold {
   }
 };
 
+struct AttributeRow {
+  std::string key;
+  std::string value;
+  bool operator==(const AttributeRow&) const = default;
+  static void fields(auto& io, auto& x) { io("key", x.key), io("value", x.value); }
+};
+
+struct ShipmentRow {
+  std::int64_t at_ms = 0;
+  std::string recipient;
+  std::string reference = {};
+  bool operator==(const ShipmentRow&) const = default;
+  static void fields(auto& io, auto& x) {
+    io("at_ms", x.at_ms), io("recipient", x.recipient), io.unless_default("reference", x.reference);
+  }
+};
+
 /// A lot in a list or a news item.
 struct LotRow {
   std::string lot;
   std::string product;
-  std::string state;  ///< Name of a dispatch::LotState.
+  /// Name of a dispatch::LotState. In replies, a finished lot with a hold is "held", and has
+  /// `finished_ms`.
+  std::string state;
   std::int64_t step = 0;
   std::int64_t steps_done = 0;  ///< Number of steps before `step`, minus `steps_skipped`.
   std::int64_t pass = 0;        ///< Rework count.
@@ -61,6 +80,10 @@ struct LotRow {
   std::string box = {};
   /// Number of completed steps in all passes, without skipped and void ones. Unset below level 5.
   std::optional<std::int64_t> moves = {};
+  std::vector<AttributeRow> attributes = {};  ///< Not set in news items.
+  bool awaits_shipment = false;
+  std::optional<ShipmentRow> shipment = {};
+  bool is_imported = false;
   bool operator==(const LotRow&) const = default;
 
   static void fields(auto& io, auto& x) {
@@ -78,6 +101,8 @@ struct LotRow {
     io.unless_default("wait_until_ms", x.wait_until_ms);
     io.unless_default("route_version", x.route_version), io.unless_default("box", x.box);
     io.unless_default("operation", x.operation), io("moves", x.moves);
+    io.unless_default("attributes", x.attributes), io.unless_default("imported", x.is_imported);
+    io.unless_default("awaits_shipment", x.awaits_shipment), io("shipment", x.shipment);
   }
 };
 

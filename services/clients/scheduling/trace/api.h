@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <type_traits>
 #include <vector>
 
 #include "platform/base/result.h"
@@ -62,8 +63,9 @@ struct Trace {
   struct Wafer {
     std::string wafer;
     std::uint64_t id = 0;  ///< Unique in the plant, even if a lot name is reused.
-    std::string status;    ///< "wip", "shipped", "scrapped" or "cancelled".
-    std::string lot;       ///< The lot that holds the wafer, or from which it was scrapped.
+    /// "wip", "finished" (and not shipped yet), "shipped", "scrapped" or "cancelled".
+    std::string status;
+    std::string lot;  ///< The lot that holds the wafer, or from which it was scrapped.
     std::int64_t slot = 0;
     std::string state;      ///< State of `lot`.
     std::int64_t step = 0;  ///< The wafer's current or next step.
@@ -73,6 +75,8 @@ struct Trace {
     std::string area;
     std::int64_t jobs = 0;  ///< Number of matching jobs.
     Job first_job;
+
+    bool can_be_held() const { return status == kWip || status == kFinished; }
     static void fields(auto& io, auto& x) {
       io("wafer", x.wafer), io("id", x.id), io("status", x.status), io("lot", x.lot);
       io("slot", x.slot), io("state", x.state), io("step", x.step), io.unless_default("out", x.out);
@@ -83,7 +87,7 @@ struct Trace {
   /// A reason why the list may be incomplete or inexact.
   struct Warning {
     /// "name-unknown", "details-missing", "times-estimated", "archive-purged",
-    /// "archive-incomplete", "history-incomplete" or "lost-period".
+    /// "archive-incomplete", "history-incomplete", "lost-period" or "near-match".
     std::string kind;
     std::string text;
     std::optional<WallTime> until = {};  ///< End of the period that the warning concerns.
@@ -92,6 +96,8 @@ struct Trace {
     }
   };
   static constexpr std::string_view kWip = "wip";
+  static constexpr std::string_view kFinished = "finished";
+  static constexpr std::string_view kNearMatch = "near-match";
   static constexpr std::string_view kNameUnknown = "name-unknown";
 
   std::vector<Wafer> wafers;
@@ -99,12 +105,18 @@ struct Trace {
   /// Cursor of the next page; empty on the last page. A page may be empty without being the last.
   /// A wafer that changes lots during the trace may appear again on a later page.
   std::string next;
+  /// Material IDs that may be misspellings of the traced one, and whose jobs are not listed.
+  std::vector<std::string> near_matches = {};
 
   /// Adds a warning, unless there is one of the same kind that extends at least as far.
   void add_warning(Warning warning);
+  /// Adds an ID to `near_matches`, and to the warning about them.
+  void add_near_match(const std::string& id);
 
   static void fields(auto& io, auto& x) {
     io("wafers", x.wafers), io("warnings", x.warnings), io.unless_default("next", x.next);
+    if (!std::is_const_v<std::remove_reference_t<decltype(x)>> || !x.near_matches.empty())
+      io.each("near_matches", "material", x.near_matches);
   }
 };
 
@@ -132,14 +144,18 @@ struct Recall {
 
   Trace trace;
   std::vector<Hold> holds;
+  std::string blocked = {};  ///< The material that the recall has blocked, if any.
 
-  static void fields(auto& io, auto& x) { Trace::fields(io, x.trace), io("holds", x.holds); }
+  static void fields(auto& io, auto& x) {
+    Trace::fields(io, x.trace), io("holds", x.holds), io.unless_default("blocked", x.blocked);
+  }
 };
 
 /// Returns the hold reason to use if the user gives none, such as "recall: material PR-1".
 std::string default_recall_reason(const TraceFilter& filter);
 
-/// Traces wafers and holds each lot that contains one. Then traces again, to hold the lots that
+/// Traces wafers and holds each unshipped lot that contains one. If the filter names only a
+/// material, first blocks it. Then traces again, to hold the lots that
 /// were split or merged meanwhile. Safe to repeat. `timeout` applies to each request.
 /// Errors: those of trace_all(), and those of command() if no hold was placed.
 task::Task<Result<Recall>> hold_traced(client::Process& process, TraceFilter filter,

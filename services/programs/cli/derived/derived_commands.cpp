@@ -143,18 +143,20 @@ void require_substituted_options(const catalog::Command& command, const Argument
 
 /// Reports a malformed date as a usage error. The plant's time zone is unknown during parsing.
 Result<void> check_dates(const catalog::Command& command, const Arguments& arguments) {
-  const Field* const field = command.field_of_type(FieldType::kEventTime);
-  if (field != nullptr && arguments.contains(field->name)) {
-    const auto time = services::commands::parse_event_time(catalog::text_of(arguments, field->name),
-                                                           calendar(), wall_now());
-    if (!time) {
+  for (const Field& field : command.fields) {
+    const bool is_time = field.type == FieldType::kEventTime;
+    if ((!is_time && field.type != FieldType::kDate) || !arguments.contains(field.name)) continue;
+    const std::string text = catalog::text_of(arguments, field.name);
+    const auto check = [&field](const auto& parsed) -> Result<void> {
+      if (parsed) return {};
       return make_error(Errc::kInvalidArgument,
-                        fmt::format("{}: {}", field->option, time.error().text));
-    }
+                        fmt::format("{}: {}", field.option, parsed.error().text));
+    };
+    const Result<void> valid =
+        is_time ? check(services::commands::parse_event_time(text, calendar(), wall_now()))
+                : check(calendar().parse(text));
+    if (!valid) return valid;
   }
-  if (!arguments.contains("due")) return {};
-  const auto date = calendar().parse(catalog::text_of(arguments, "due"));
-  if (!date) return make_error(Errc::kInvalidArgument, "--due: " + date.error().text);
   return {};
 }
 
@@ -176,8 +178,10 @@ void add_derived_command(CLI::App& app, Invocation& invocation, const catalog::C
   if (!command.alias.empty()) subcommand->alias(std::string(command.alias));
   const auto arguments = std::make_shared<Arguments>();
   add_options(*subcommand, command, arguments);
-  subcommand->callback([&invocation, &command, arguments] {
-    const Refinement* const refinement = find_refinement(command.name);
+  const Refinement* const refinement = find_refinement(command.name);
+  if (refinement != nullptr && refinement->add_options != nullptr)
+    refinement->add_options(*subcommand, arguments);
+  subcommand->callback([&invocation, &command, arguments, refinement] {
     if (refinement != nullptr && refinement->check != nullptr) refinement->check(*arguments);
     require_substituted_options(command, *arguments);
     // A flag can be given as --flag=false, which satisfies the parser but sets nothing.

@@ -1,6 +1,8 @@
 /// Subcommands that are generated from the catalog (services/catalog/command.h).
 #pragma once
 
+#include <CLI/CLI.hpp>
+#include <memory>
 #include <string>
 #include <variant>
 
@@ -11,13 +13,15 @@ namespace cohort::cli {
 
 using services::catalog::Arguments;
 
-/// Hand-written additions to a generated subcommand. Either function may be null.
+/// Hand-written additions to a generated subcommand. Each function may be null.
 struct Refinement {
   std::string_view command;  ///< Name in the catalog.
   /// Validates the parsed arguments. Throws CLI::ParseError.
   void (*check)(const Arguments&) = nullptr;
   /// Runs the command in place of run_command().
   task::Task<Exit> (*run)(Context, const services::catalog::Command*, Arguments) = nullptr;
+  /// Adds options that `run` removes from the arguments again.
+  void (*add_options)(CLI::App&, const std::shared_ptr<Arguments>&) = nullptr;
 };
 
 /// Returns the refinement of a command, or null if it has none.

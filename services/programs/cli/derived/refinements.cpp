@@ -9,6 +9,8 @@
 #include "services/programs/cli/derived/side_query.h"
 #include "services/programs/cli/derived/tracking.h"
 #include "services/programs/cli/lots/scheduling_calls.h"
+#include "services/programs/cli/records/lot_record_commands.h"
+#include "services/programs/cli/records/values_option.h"
 #include "services/programs/cli/simulate/what_if.h"
 #include "stations/manual_request.h"
 #include "stations/secs/sml.h"
@@ -46,14 +48,15 @@ task::Task<Exit> change_route(Context context, const catalog::Command* command,
   co_return Exit::kUsage;
 }
 
-/// Edits a lot's route, and prints the resulting steps.
-task::Task<Exit> edit_route(Context context, const catalog::Command* command, Arguments arguments) {
+/// Prints the confirmation, and the notice that describes the command's effects.
+task::Task<Exit> run_with_notice(Context context, const catalog::Command* command,
+                                 Arguments arguments) {
   const std::string done = catalog::fill_in(command->done, arguments);
   const auto outcome = co_await send_command(context, command, std::move(arguments));
   const auto* const reply = std::get_if<client::Message>(&outcome);
   if (reply == nullptr) co_return std::get<Exit>(outcome);
   context.line(harmless(done));
-  if (reply->has("notice")) context.line(harmless(reply->text("notice")));
+  if (reply->has("notice")) context.line(harmless(calendar().with_dates(reply->text("notice"))));
   co_return Exit::kOk;
 }
 
@@ -152,10 +155,12 @@ void check_station_state(const Arguments& arguments) {
 constexpr Refinement kRefinements[] = {
     {.command = "lots start-week", .run = plan_week},
     {.command = "lots change-route", .run = change_route},
-    {.command = "lots edit-route", .run = edit_route},
+    {.command = "lots edit-route", .run = run_with_notice},
     {.command = "lots merge", .run = merge_lots},
     {.command = "lots track-in", .run = run_track_in},
-    {.command = "lots track-out", .run = run_step_report},
+    {.command = "lots track-out", .run = run_step_report, .add_options = add_values_options},
+    {.command = "lots correct", .run = run_with_notice},
+    {.command = "lots ship", .run = ship_lot},
     {.command = "lots abort", .run = run_step_report},
     {.command = "lots undo-track-out", .run = run_step_report},
     {.command = "lots expedite", .check = check_expedite},

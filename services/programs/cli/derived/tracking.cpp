@@ -5,10 +5,12 @@
 #include <string>
 #include <vector>
 
+#include "services/catalog/scanned_id.h"
 #include "services/clients/scheduling/trace/api.h"
 #include "services/programs/cli/derived/side_query.h"
 #include "services/programs/cli/lots/next_step.h"
 #include "services/programs/cli/lots/scheduling_calls.h"
+#include "services/programs/cli/records/values_option.h"
 
 namespace cohort::cli {
 namespace {
@@ -77,7 +79,9 @@ task::Task<Exit> run_track_in(Context context, const catalog::Command* command,
   std::optional<scheduling::LotDetail> shown;
   for (const std::string& name : lots) {
     auto lot = co_await read_tracked_lot(context, name);
-    if (!lot || !lot->next_step || lot->station != station) continue;
+    if (!lot || !lot->next_step ||
+        catalog::normalize_id(lot->station) != catalog::normalize_id(station))
+      continue;
     if (shown && shown->next_step == lot->next_step) continue;
     std::string action =
         lot->next_step->awaits_track_out ? "start processing" : "the tool starts the job itself";
@@ -93,6 +97,8 @@ task::Task<Exit> run_track_in(Context context, const catalog::Command* command,
 task::Task<Exit> run_step_report(Context context, const catalog::Command* command,
                                  Arguments arguments) {
   const std::vector<std::string> lots = co_await resolve_boxes(context, &arguments);
+  if (const auto read = co_await read_values_option(context, &arguments); !read)
+    co_return failed_at(context, scheduling::kGroup, read.error(), false);
   const auto outcome = co_await send_command(context, command, arguments);
   const auto* const reply = std::get_if<client::Message>(&outcome);
   if (reply == nullptr) co_return std::get<Exit>(outcome);

@@ -11,6 +11,7 @@
 #include "services/programs/cli/equipment/station_messages.h"
 #include "services/programs/cli/equipment/station_queue.h"
 #include "services/programs/cli/lots/scheduling_calls.h"
+#include "services/programs/cli/records/lot_record_commands.h"
 
 namespace cohort::cli {
 
@@ -184,8 +185,10 @@ void add_station_commands(CLI::App& app, Invocation& invocation) {
           return show<scheduling::Report>(context, {}, print_times);
         };
       });
-  app.add_subcommand("report", "Summarize starts, outs, WIP, cycle time, utilization and failovers")
-      ->callback([&invocation] { invocation.run = show_report; });
+  CLI::App* const report = app.add_subcommand(
+      "report",
+      "Summarize the plant, or with --from, a period's starts, outs, yield and cycle time");
+  add_period_options(*report, invocation, show_report);
 }
 
 }  // namespace cohort::cli

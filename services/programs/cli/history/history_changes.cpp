@@ -40,6 +40,13 @@ task::Task<Exit> correct(Context context, ChangeRequest change, std::int64_t uni
                              "; use the exact time_ns from cohort --json history interval");
     co_return Exit::kRefused;
   }
+  if (change.sensor.contains(".measured_")) {
+    context.printer->warning(
+        "this only adds a note; to correct the lot, its charts and its exports, use cohort lots "
+        "correct");
+    if (auto allowed = context.printer->check_strict(); !allowed)
+      co_return failed(context, allowed.error(), false);
+  }
   change.time = found->readings.front().time;
   change.reason = change.text;
   change.instead_of = found->readings.front().value;

@@ -8,6 +8,7 @@
 #include "services/programs/cli/lots/next_step.h"
 #include "services/programs/cli/lots/scheduling_calls.h"
 #include "services/programs/cli/option_rules.h"
+#include "services/programs/cli/records/lot_record_commands.h"
 
 namespace cohort::cli {
 
@@ -22,6 +23,8 @@ struct ListOptions {
   std::size_t last = 0;  ///< only these; 0: all
   scheduling::WipFilter wip;
   scheduling::Page page;
+  std::vector<std::string> attributes;
+  bool unshipped = false;
 };
 
 void print_lots(const Context& context, const scheduling::Lots& answer, bool is_page) {
@@ -48,7 +51,10 @@ task::Task<Exit> list_lots(Context context, ListOptions options) {
   question.state = options.state;
   // Programs get every lot that there was, people those that they can still do something about.
   question.in_plant = !context.json && !options.all && options.state.empty() &&
-                      options.wip == scheduling::WipFilter();
+                      options.wip == scheduling::WipFilter() && !options.unshipped &&
+                      options.attributes.empty();
+  question.attributes = services::catalog::join_list(options.attributes);
+  question.unshipped = options.unshipped;
   question.wip = options.wip;
   question.offset = options.page.offset;
   question.limit = options.page.limit;
@@ -117,6 +123,8 @@ void print_lot(const Context& context, const scheduling::LotDetail& lot) {
                           "; use cohort lots change-route to move the lot to the current version, "
                           "or cohort lots update-routes for all lots"));
   }
+  for (const auto& [key, value] : lot.attributes)
+    context.line(harmless("attribute " + key + ": " + value));
   print_lot_status(context, lot);
   print_process_rules(context, lot);
   for (const auto& undone : lot.undone) {
@@ -168,6 +176,15 @@ void add_lot_commands(CLI::App& app, Invocation& invocation) {
   add_filter_option(*list, "--area", options->wip.area, "only WIP in this area");
   add_filter_option(*list, "--family", options->wip.family,
                     "only WIP whose current or next step uses this tool family");
+  list->add_option("--attribute", options->attributes,
+                   "only lots with this attribute, closed ones included; may be repeated")
+      ->allow_extra_args(false)
+      ->check(require_text)
+      ->type_name("KEY=VALUE");
+  list->add_flag("--unshipped", options->unshipped,
+                 "only finished lots that have not been shipped");
+  for (const char* option : {"--product", "--priority", "--area", "--family"})
+    list->get_option(option)->excludes("--unshipped");
   add_page_options(*list, options->page, "all");
   for (const char* option : {"--offset", "--limit"}) list->get_option(option)->excludes("--last");
   for (const char* filter : {"--state", "--product", "--priority", "--area", "--family"}) {
@@ -182,6 +199,7 @@ void add_lot_commands(CLI::App& app, Invocation& invocation) {
   add_trace_command(*lots, invocation);
   add_lot_import_command(*lots, invocation);
   add_lot_compare_command(*lots, invocation);
+  add_lot_record_commands(*lots, invocation);
 }
 
 }  // namespace cohort::cli

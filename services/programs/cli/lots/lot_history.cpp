@@ -113,6 +113,7 @@ std::string note_line(const NoteRow& note) {
   const DetailsRow& details = note.details;
   // Only texts that the plant has written can contain plant times.
   const bool is_plant_text = note.kind == "waiver" || note.kind == "correction" ||
+                             note.kind == "amendment" ||
                              (note.kind == "hold" && details.user.empty());
   std::string line =
       fmt::format("  {}  {}{}: {}", recorded_time(note.at_ms, note.at_utc_ms), note_title(note),

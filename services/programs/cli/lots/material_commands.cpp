@@ -21,12 +21,20 @@ void print_materials(const Context& context, const Materials& answer) {
                  plant_cell(row.warm_ms), plant_cell(row.expires_ms)});
   }
   context.printer->table(bottles);
+  Table restrictions("BATCH OR MASK|>EXPIRES|>BLOCKED SINCE|REASON");
+  for (const Materials::Restriction& row : answer.restrictions)
+    restrictions.row(
+        {row.material, plant_cell(row.expires_ms), plant_cell(row.blocked_ms), cell(row.reason)});
+  if (restrictions.empty()) return;
+  context.line("");
+  context.printer->table(restrictions);
 }
 
 }  // namespace
 
 void add_material_commands(CLI::App& app, Invocation& invocation) {
-  CLI::App* const materials = app.add_subcommand("materials", "Manage reticles and resist bottles");
+  CLI::App* const materials = app.add_subcommand(
+      "materials", "Manage reticles, resist bottles, and blocked or expiring batches");
   materials->require_subcommand(0, 1);
   materials->callback([&invocation] {
     if (invocation.run) return;

@@ -65,10 +65,13 @@ void print_traced_wafers(const Context& context, const scheduling::Trace& trace)
   }
   if (table.empty()) return context.line("no wafers found");
   context.printer->table(table);
-  context.line(fmt::format("{}: {} in WIP ({}), {} shipped, {} scrapped, {} cancelled",
+  context.line(fmt::format("{}: {} in WIP ({}), {}{} shipped, {} scrapped, {} cancelled",
                            count_text(std::ssize(trace.wafers), "wafer", "wafers"), counts["wip"],
-                           count_text(std::ssize(wip_lots), "lot", "lots"), counts["shipped"],
-                           counts["scrapped"], counts["cancelled"]));
+                           count_text(std::ssize(wip_lots), "lot", "lots"),
+                           counts["finished"] > 0
+                               ? fmt::format("{} finished and not shipped, ", counts["finished"])
+                               : "",
+                           counts["shipped"], counts["scrapped"], counts["cancelled"]));
 }
 
 void print_recall(const Context& context, const scheduling::Recall& recall) {
@@ -76,6 +79,7 @@ void print_recall(const Context& context, const scheduling::Recall& recall) {
   Table table("LOT|HOLD|DETAIL");
   for (const auto& hold : recall.holds) table.row({cell(hold.lot), hold.result, cell(hold.detail)});
   context.line("");
+  if (!recall.blocked.empty()) context.line(harmless("blocked for track-ins: " + recall.blocked));
   if (table.empty()) return context.line("no lots to hold");
   context.printer->table(table);
 }
@@ -92,7 +96,7 @@ scheduling::Recall preview_recall(scheduling::Trace trace) {
   scheduling::Recall recall{std::move(trace), {}};
   std::set<std::string> lots;
   for (const scheduling::Trace::Wafer& wafer : recall.trace.wafers) {
-    if (wafer.status != scheduling::Trace::kWip || !lots.insert(wafer.lot).second) continue;
+    if (!wafer.can_be_held() || !lots.insert(wafer.lot).second) continue;
     recall.holds.push_back({wafer.lot, "would-hold"});
   }
   return recall;
@@ -132,6 +136,10 @@ task::Task<Exit> trace_lots(Context context, TraceOptions options) {
                                                          options.reason, person, options.timeout);
     if (!recall) co_return failed_at(context, scheduling::kGroup, recall.error(), true);
     if (const auto known = check_traced_names(context, recall->trace); !known) {
+      if (!recall->blocked.empty()) {
+        context.printer->problem(harmless(
+            recall->blocked + " is now blocked; if the ID is wrong, use cohort materials unblock"));
+      }
       co_return failed(context, known.error(), false);
     }
     co_return show_recall(context, *recall);
@@ -170,7 +178,8 @@ void add_trace_command(CLI::App& lots, Invocation& invocation) {
                    "only jobs that started before this time; a date includes the whole day")
       ->check(require_text)
       ->type_name("TIME");
-  trace->add_flag("--hold", trace.options.hold, "hold every lot that contains a listed wafer");
+  trace->add_flag("--hold", trace.options.hold,
+                  "hold every unshipped lot that contains a listed wafer, and block the material");
   trace->add_option("--reason", trace.options.reason, "hold reason (default: \"recall: ...\")")
       ->check(require_text)
       ->type_name("TEXT");

@@ -83,8 +83,10 @@ Message::List audit_rows(const std::vector<Message>& records, std::int64_t first
     for (const char* name : {"who", "service", "command", "reason"}) {
       if (command->has(name)) row.set(name, command->text(name));
     }
-    const std::string what = format_timestamps(command->text("what"));
-    row.set("what", format_plant_argument(format_plant_argument(what, "due"), "at"));
+    std::string what = format_timestamps(command->text("what"));
+    for (const char* const name : {"due", "at", "started", "ended", "expires"})
+      what = format_plant_argument(what, name);
+    row.set("what", what);
     row.set("changes", changes_text(end->list("changes"))).set("outcome", outcome_text(*end));
   }
   return rows;

@@ -227,6 +227,8 @@ Result<void> ApiDocument::check_query(const Operation& operation, const HttpRequ
       const auto parsed = std::from_chars(text.data(), end, number);
       if (parsed.ec == std::errc{} && parsed.ptr == end) value = number;
     }
+    if (schema->at("type") == "boolean" && (text == "true" || text == "false"))
+      value = text == "true";
     if (auto sound = check(*schema, value, name); !sound) return sound;
     set(read, name, value);
   }

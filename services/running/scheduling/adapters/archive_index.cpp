@@ -12,28 +12,27 @@ namespace {
 /// Limits of one update, during which scheduling does nothing else.
 constexpr int kMaxBatchEntries = 500;
 constexpr std::size_t kMaxBatchBytes = 512 * 1024;
-/// Maximum number of closed lots that a wafer lookup reads because they are not indexed yet.
-constexpr int kMaxUnindexedHolders = 1'000;
 
 constexpr const char* kCreateIndexTables =
     "DROP TABLE IF EXISTS index_position; DROP TABLE IF EXISTS job_summaries;"
-    "DROP TABLE IF EXISTS wafer_holders; DROP TABLE IF EXISTS wafer_ids;"
+    "DROP TABLE IF EXISTS wafer_holders; DROP TABLE IF EXISTS lot_keys;"
+    "DROP TABLE IF EXISTS wafer_ids;"
     "CREATE TABLE index_position (number INTEGER, digest INTEGER, first_gap INTEGER) STRICT;"
     "INSERT INTO index_position VALUES (0, 0, 0);"
     "CREATE TABLE job_summaries (lot INTEGER PRIMARY KEY, bits BLOB,"
     " dated_from INTEGER, dated_to INTEGER, undated_from INTEGER, undated_to INTEGER,"
     " undetailed_from INTEGER, undetailed_to INTEGER) STRICT;"
-    "CREATE TABLE wafer_ids (id TEXT, lot INTEGER, PRIMARY KEY (id, lot)) STRICT, WITHOUT ROWID;"
+    "CREATE TABLE lot_keys (id TEXT, lot INTEGER, PRIMARY KEY (id, lot)) STRICT, WITHOUT ROWID;"
     "CREATE TABLE wafer_holders (origin INTEGER, lot INTEGER, PRIMARY KEY (origin, lot))"
     " STRICT, WITHOUT ROWID;"
     // These second copies let SQLite's integrity check find a changed row.
-    "CREATE INDEX wafer_ids_by_lot ON wafer_ids (lot);"
+    "CREATE INDEX lot_keys_by_lot ON lot_keys (lot);"
     "CREATE INDEX wafer_holders_by_lot ON wafer_holders (lot)";
 constexpr const char* kDeletePurgedRows =
     "DELETE FROM job_summaries"
     " WHERE NOT EXISTS (SELECT 1 FROM entries WHERE entries.lot = job_summaries.lot);"
-    "DELETE FROM wafer_ids"
-    " WHERE NOT EXISTS (SELECT 1 FROM entries WHERE entries.lot = wafer_ids.lot);"
+    "DELETE FROM lot_keys"
+    " WHERE NOT EXISTS (SELECT 1 FROM entries WHERE entries.lot = lot_keys.lot);"
     "DELETE FROM wafer_holders"
     " WHERE NOT EXISTS (SELECT 1 FROM entries WHERE entries.lot = wafer_holders.lot)";
 
@@ -50,7 +49,7 @@ std::string select_unindexed_lots(std::uint64_t last_indexed) {
   return fmt::format(
       "SELECT lot FROM entries INDEXED BY lots WHERE state IS NOT NULL AND number > {}"
       " ORDER BY lot DESC LIMIT {}",
-      last_indexed, kMaxUnindexedHolders);
+      last_indexed, ArchiveIndex::kMaxUnindexed);
 }
 
 Result<std::vector<std::uint64_t>> read_serials(sqlite::Statement& rows) {
@@ -90,9 +89,14 @@ JobSummary summary_at(const sqlite::Statement& row) {
   return summary;
 }
 
-void summarize(const auto& records, JobSummary& summary) {
+template <typename Record>
+void summarize(const std::vector<Record>& records, JobSummary& summary) {
   for (const auto& record : records) {
     if (const auto job = job_of(record)) summary.add(*job);
+    if constexpr (requires { record.amended; }) {
+      summarize(record.amended, summary);
+      summary.add_time(record.details.completed_utc_ms, record.at_ms);
+    }
   }
 }
 
@@ -108,7 +112,8 @@ class ArchiveIndex::Batch {
             "SELECT 1 FROM entries INDEXED BY lots WHERE state IS NOT NULL AND lot = ?"
             " AND number < ?")),
         add_holder_(database.prepare("INSERT OR IGNORE INTO wafer_holders VALUES (?, ?)")),
-        add_id_(database.prepare("INSERT OR IGNORE INTO wafer_ids VALUES (?, ?)")) {}
+        add_key_(database.prepare("INSERT OR IGNORE INTO lot_keys VALUES (?, ?)")),
+        remove_key_(database.prepare("DELETE FROM lot_keys WHERE id = ? AND lot = ?")) {}
 
   void add(std::uint64_t number, const dispatch::ArchiveContent& content) {
     if (const auto* const part = std::get_if<dispatch::ArchivedSteps>(&content)) {
@@ -119,6 +124,10 @@ class ArchiveIndex::Batch {
       summary_of(split->lot).add(summary_of(split->parent));
     } else if (const auto* const closed = std::get_if<dispatch::ArchivedLot>(&content)) {
       add_closed_lot(number, closed->lot);
+    } else if (const auto* const amended = std::get_if<dispatch::AmendedLot>(&content)) {
+      remove_key_.bind(kUnshippedKey).bind(to_column(amended->lot.serial)).step();
+      remove_key_.reset();
+      add_entries(amended->lot);
     } else {
       has_purge_ = true;
     }
@@ -136,7 +145,7 @@ class ArchiveIndex::Batch {
       insert.reset();
     }
     for (const sqlite::Statement* statement :
-         {&select_, &is_closed_, &add_holder_, &add_id_, &insert}) {
+         {&select_, &is_closed_, &add_holder_, &add_key_, &remove_key_, &insert}) {
       if (auto done = statement->finish(); !done) return done;
     }
     return has_purge_ ? database_.run(kDeletePurgedRows) : Result<void>();
@@ -151,10 +160,21 @@ class ArchiveIndex::Batch {
     return cached->second;
   }
 
-  void add_closed_lot(std::uint64_t number, const dispatch::Lot& lot) {
+  void add_entries(const dispatch::Lot& lot) {
     JobSummary& summary = summary_of(lot.serial);
     summarize(lot.history, summary);
     summarize(lot.notes, summary);
+    summary.add_time(lot.facts.started_utc_ms, lot.released_ms);
+    summary.add_time(lot.facts.closed_utc_ms, lot.finished_ms);
+    for (const std::string& key : index_keys(lot)) {
+      add_key_.bind(std::string_view(key)).bind(to_column(lot.serial)).step();
+      add_key_.reset();
+    }
+  }
+
+  void add_closed_lot(std::uint64_t number, const dispatch::Lot& lot) {
+    add_entries(lot);
+    JobSummary& summary = summary_of(lot.serial);
     std::set<std::uint64_t> sources;
     for (const auto& merge : lot.genealogy.merges) sources.insert(merge.source_serial);
     for (const std::uint64_t source : sources) {
@@ -174,25 +194,23 @@ class ArchiveIndex::Batch {
       add_holder_.bind(to_column(origin)).bind(to_column(lot.serial)).step();
       add_holder_.reset();
     }
-    for (const dispatch::WaferId& wafer : lot.ids.wafers) {
-      add_id_.bind(std::string_view(wafer.id)).bind(to_column(lot.serial)).step();
-      add_id_.reset();
-    }
   }
 
   const sqlite::Connection& database_;
   sqlite::Statement select_;
   sqlite::Statement is_closed_;
   sqlite::Statement add_holder_;
-  sqlite::Statement add_id_;
+  sqlite::Statement add_key_;
+  sqlite::Statement remove_key_;
   std::map<std::uint64_t, JobSummary> summaries_;
   bool has_purge_ = false;
 };
 
 Result<void> ArchiveIndex::load() {
   forget();
-  const auto tables =
-      database_.integer("SELECT count(*) FROM sqlite_schema WHERE name = 'wafer_ids'");
+  // Release 0.4 creates wafer_ids, and hashes material IDs differently.
+  const auto tables = database_.integer(
+      "SELECT sum(name = 'lot_keys') > sum(name = 'wafer_ids') FROM sqlite_schema");
   if (!tables) return std::unexpected(tables.error());
   if (*tables == 0) return {};
   // The join fails if a release without this index has replaced entries.
@@ -237,7 +255,12 @@ Result<void> ArchiveIndex::rewind(ArchivePosition position) {
   if (position.number >= position_.number) return {};
   position_ = position;
   if (first_gap_ > position.number) first_gap_ = 0;
-  return save_position();
+  // A removed entry may have recorded a shipment.
+  const auto restored =
+      database_.run(fmt::format("INSERT OR IGNORE INTO lot_keys SELECT '{}', lot FROM entries "
+                                "WHERE number > {} AND lot NOTNULL",
+                                kUnshippedKey, position.number));
+  return restored ? save_position() : restored;
 }
 
 Result<void> ArchiveIndex::save_position() const {
@@ -270,15 +293,16 @@ Result<std::vector<std::uint64_t>> ArchiveIndex::possible_holders(std::uint64_t 
   return read_serials(rows);
 }
 
-Result<std::vector<std::uint64_t>> ArchiveIndex::possible_holders_of_id(std::string_view id) const {
+Result<std::vector<std::uint64_t>> ArchiveIndex::find_key(std::string_view key) const {
   std::string query = select_unindexed_lots(position_.number);
   if (position_.number > 0) {
     query = fmt::format(
-        "SELECT lot FROM wafer_ids WHERE id = ? UNION ALL SELECT * FROM ({}) ORDER BY lot DESC",
-        query);
+        "SELECT lot FROM lot_keys WHERE id = ? UNION SELECT * FROM ({}) UNION SELECT * FROM (SELECT"
+        " lot FROM entries WHERE number > {} AND lot NOTNULL LIMIT {}) ORDER BY lot DESC",
+        query, position_.number, kMaxUnindexed);
   }
   sqlite::Statement rows = database_.prepare(query);
-  if (position_.number > 0) rows.bind(id);
+  if (position_.number > 0) rows.bind(key);
   return read_serials(rows);
 }
 

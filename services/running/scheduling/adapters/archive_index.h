@@ -18,6 +18,8 @@ namespace cohort::services::scheduling {
 class ArchiveIndex {
  public:
   using Decode = std::function<Result<dispatch::ArchiveContent>(ByteView)>;
+  /// Maximum number of lots that a lookup returns because they are not indexed yet.
+  static constexpr std::uint64_t kMaxUnindexed = 1'000;
 
   /// Requires: `database` outlives the index.
   explicit ArchiveIndex(const sqlite::Connection& database) : database_(database) {}
@@ -34,12 +36,13 @@ class ArchiveIndex {
   Result<void> rewind(ArchivePosition position);
 
   std::uint64_t last_indexed() const { return position_.number; }
-  /// See LotArchive for these four.
+  /// See LotArchive for these three.
   bool has_gap() const { return first_gap_ != 0; }
   Result<std::map<std::uint64_t, JobSummary>> summaries(std::uint64_t first,
                                                         std::uint64_t last) const;
   Result<std::vector<std::uint64_t>> possible_holders(std::uint64_t origin) const;
-  Result<std::vector<std::uint64_t>> possible_holders_of_id(std::string_view id) const;
+  /// Returns the lots that may have a key of index_keys(), newest first.
+  Result<std::vector<std::uint64_t>> find_key(std::string_view key) const;
 
  private:
   class Batch;

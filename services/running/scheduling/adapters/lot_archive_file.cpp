@@ -265,6 +265,8 @@ Result<void> LotArchiveFile::insert(const ArchiveEntry& entry, const ArchiveCont
     row.bind(stored(steps->lot));
   } else if (const auto* const shared = std::get_if<dispatch::InheritedSteps>(&content)) {
     row.bind(stored(shared->lot)).bind(stored(shared->parent));
+  } else if (const auto* const amended = std::get_if<dispatch::AmendedLot>(&content)) {
+    row.bind(stored(amended->lot.serial));
   }
   return row.run();
 }
@@ -418,7 +420,41 @@ Result<std::optional<dispatch::Lot>> LotArchiveFile::lot(std::uint64_t serial) c
   auto* const past = std::get_if<dispatch::ArchivedLot>(&*content);
   if (past == nullptr)
     return mark_damaged(fmt::format("the entry of lot {} has the wrong kind", serial));
+  if (auto done = add_amendments(past->lot); !done) return std::unexpected(done.error());
   return std::move(past->lot);
+}
+
+Result<void> LotArchiveFile::add_amendments(dispatch::Lot& lot) const {
+  sqlite::Statement rows = database_.prepare(std::string(kSelectEntries) +
+                                             "WHERE lot = ?1 AND number > (SELECT number FROM "
+                                             "entries WHERE lot = ?1 AND state IS NOT NULL)"
+                                             " ORDER BY number");
+  rows.bind(stored(lot.serial));
+  while (rows.step()) {
+    if (auto intact = check_entry(rows); !intact) return intact;
+    const Result<ArchiveContent> content = decode_stored(rows.view(2));
+    if (!content) return std::unexpected(content.error());
+    if (const auto* const amended = std::get_if<dispatch::AmendedLot>(&*content))
+      amended->apply_to(lot);
+  }
+  return rows.finish();
+}
+
+Result<std::vector<std::string>> LotArchiveFile::find_ignoring_case(std::string_view name) const {
+  sqlite::Statement rows = database_.prepare(
+      "SELECT DISTINCT name FROM entries INDEXED BY lots_by_name"
+      " WHERE name IS NOT NULL AND name = ? COLLATE NOCASE LIMIT 2");
+  rows.bind(name);
+  std::vector<std::string> names;
+  while (rows.step()) names.push_back(rows.text(0));
+  if (auto done = rows.finish(); !done) return std::unexpected(done.error());
+  return names;
+}
+
+Result<std::vector<std::uint64_t>> LotArchiveFile::possible_lots_with(std::string_view key) const {
+  if (last_.number <= index_.last_indexed() + ArchiveIndex::kMaxUnindexed)
+    return index_.find_key(key);
+  return make_error(Errc::kNotServing, "the lot archive is being indexed; try again in a minute");
 }
 
 Result<dispatch::ArchivedSteps> LotArchiveFile::earlier_history(std::uint64_t serial) const {

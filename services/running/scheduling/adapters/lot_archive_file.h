@@ -35,6 +35,7 @@ class LotArchiveFile final : public scheduling::LotArchive {
   Result<std::vector<std::uint64_t>> serials(State state, std::int64_t offset,
                                              std::int64_t limit) const override;
   Result<std::optional<std::uint64_t>> find(std::string_view name) const override;
+  Result<std::vector<std::string>> find_ignoring_case(std::string_view name) const override;
   Result<std::optional<dispatch::Lot>> lot(std::uint64_t serial) const override;
   Result<dispatch::ArchivedSteps> earlier_history(std::uint64_t serial) const override;
   Result<bool> update_index() override;
@@ -46,8 +47,9 @@ class LotArchiveFile final : public scheduling::LotArchive {
     return index_.possible_holders(origin);
   }
   Result<std::vector<std::uint64_t>> possible_holders_of_id(std::string_view id) const override {
-    return index_.possible_holders_of_id(id);
+    return index_.find_key(wafer_key(id));
   }
+  Result<std::vector<std::uint64_t>> possible_lots_with(std::string_view key) const override;
   bool has_purged() const override;
   bool has_gap() const override { return index_.has_gap(); }
 
@@ -72,6 +74,7 @@ class LotArchiveFile final : public scheduling::LotArchive {
   Result<void> transact(const std::function<Result<void>()>& work);
   Result<void> run_transaction(const std::function<Result<void>()>& work);
   Result<void> reload_summary();
+  Result<void> add_amendments(dispatch::Lot& lot) const;
   Result<void> add_history(std::uint64_t serial, std::uint64_t before,
                            dispatch::ArchivedSteps& history) const;
 

@@ -109,7 +109,8 @@ dispatch::PlantTime Driver::plant_now() const {
                        state_.book().book().now_ms, drives()});
 }
 
-void Driver::start(bool has_release3_file) {
+void Driver::start(bool has_release3_file, bool has_sensor_service) {
+  manual_runs_->set_has_sensor_service(has_sensor_service);
   member_.process().scheduler().spawn(tick(shared_));
   member_.process().scheduler().spawn(follow_level(shared_, has_release3_file));
   member_.process().scheduler().spawn(watch_orders(shared_));

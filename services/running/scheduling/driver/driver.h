@@ -35,8 +35,8 @@ class Driver {
   Driver(const Driver&) = delete;
   Driver& operator=(const Driver&) = delete;
 
-  /// Begins to let the time pass. `has_release3_file` describes this site's plant file.
-  void start(bool has_release3_file);
+  /// Begins to let the time pass. The arguments describe this site's plant file.
+  void start(bool has_release3_file, bool has_sensor_service);
   /// The book or the view has changed: sends what is not under way yet.
   void look();
   /// Acts on the changes of a command. Must be called after every command.

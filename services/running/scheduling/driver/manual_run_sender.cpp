@@ -59,7 +59,9 @@ task::Task<bool> ManualRunSender::send_next() {
         co_await send_to_history(context_->process, messages[index].first, messages[index].second);
   }
   // The book keeps the run while the history's disk is full, but must not fill up itself.
-  if (sent && context_->book().manual.unsent_runs.size() < dispatch::limits::kMaxUnsentRuns / 2) {
+  const bool has_room =
+      context_->book().manual.unsent_runs.size() < dispatch::limits::kMaxUnsentRuns / 2;
+  if (sent && has_room) {
     const bool is_safe = co_await survives_a_crash(context_->process);
     if (!is_safe) co_return false;
   }
@@ -69,7 +71,7 @@ task::Task<bool> ManualRunSender::send_next() {
   } else {
     const MonotonicTime since = failing_since_.value_or(context_->now());
     failing_since_ = since;
-    if (context_->now() - since < kMaxWait) co_return false;
+    if (context_->now() - since < kMaxWait || (has_sensor_service_ && has_room)) co_return false;
     bool is_kept = true;
     for (auto& [entry, message] : messages)
       is_kept = is_kept && backlog_->add(entry, std::move(message));

@@ -14,14 +14,15 @@ namespace cohort::services::scheduling {
 
 class ManualRunSender : public std::enable_shared_from_this<ManualRunSender> {
  public:
-  /// Time for which runs stay in the book while the sensor service is down, as it is for a moment
-  /// after a restart. Afterwards they move to the backlog, so that the book cannot fill up.
+  /// Time for which runs stay in the book while no sensor service answers. Afterwards they move to
+  /// the backlog, unless the plant has that service and the book has room.
   static constexpr Duration kMaxWait = seconds(30);
 
   ManualRunSender(std::shared_ptr<DriverContext> context, std::shared_ptr<HistoryBacklog> backlog,
                   std::function<void(std::string_view)> log)
       : context_(std::move(context)), backlog_(std::move(backlog)), log_(std::move(log)) {}
 
+  void set_has_sensor_service(bool has_service) { has_sensor_service_ = has_service; }
   /// Starts sending if this member is the driver and the book has unsent runs.
   void update();
 
@@ -34,6 +35,7 @@ class ManualRunSender : public std::enable_shared_from_this<ManualRunSender> {
   std::shared_ptr<HistoryBacklog> backlog_;
   std::function<void(std::string_view)> log_;
   bool is_running_ = false;
+  bool has_sensor_service_ = false;
   std::optional<MonotonicTime> failing_since_;
 };
 

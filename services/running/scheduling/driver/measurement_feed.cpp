@@ -138,6 +138,7 @@ std::vector<std::pair<std::uint8_t, client::Message>> history_messages_of(
     // The mark must not predate its run, even if the clock has been corrected in between.
     constexpr std::int64_t kMarginMs = 60'000;
     batch.void_runs.push_back({key, run.station, from_utc_ms(run.entered_utc_ms + kMarginMs)});
+    if (book.rules().has(feature::kLotRecords)) batch.void_runs.back().lot = run.lot;
     messages.emplace_back(sensors::RunBatch::kEntry, wire::to_message(batch));
     return messages;
   }

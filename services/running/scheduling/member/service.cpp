@@ -13,6 +13,7 @@
 #include "services/catalog/causes.h"
 #include "services/clients/authorization/seal.h"
 #include "services/clients/news/api.h"
+#include "services/clients/scheduling/records.h"
 #include "services/clients/station_service/api.h"
 #include "services/plant_book/rules/command_scope.h"
 #include "services/plant_book/types/replicated_texts.h"
@@ -72,6 +73,8 @@ void clamp_entry_time(const SchedulingState& state, dispatch::Command& command) 
   };
   if (auto* const track_in = std::get_if<dispatch::TrackIn>(&command)) clamp(track_in->at_ms);
   if (auto* const track_out = std::get_if<dispatch::TrackOut>(&command)) clamp(track_out->at_ms);
+  if (auto* const fix = std::get_if<dispatch::CorrectStep>(&command))
+    clamp(fix->started_ms), clamp(fix->ended_ms);
 }
 
 /// Returns the name of a command, which the operators service may have sealed. Checks no seal.
@@ -174,7 +177,7 @@ task::Task<Result<void>> SchedulingService::start() {
   changes_.attach(*joined);
   journal_.start(*joined);
   member_.process().scheduler().spawn(maintain_restart_info());
-  driver_.start(options_.has_release3_file);
+  driver_.start(options_.has_release3_file, options_.has_sensor_service);
   if (state_.is_open()) {
     stored_.reset();
     archive_.enqueue(state_.take_archived());
@@ -271,7 +274,7 @@ client::Message SchedulingService::apply_member_change(const client::Message& ch
 
 client::Message SchedulingService::apply_outside_command(const client::Message& request) {
   publisher_.follow();
-  const Result<client::Message> resolved = resolve_operation(state_.book().book(), request);
+  const Result<client::Message> resolved = resolve_names(state_.book().book(), request);
   const client::Message& change = resolved ? *resolved : request;
   if (change.text("command") == "tell") {
     publisher_.publish_snapshot();
@@ -283,6 +286,9 @@ client::Message SchedulingService::apply_outside_command(const client::Message& 
     store_attachments(change);
     return accepted({});
   }
+  if (change.has(CommandBasis::kField) && state_.book().book().rules().has(feature::kLotRecords))
+    apply_command(internal_change(dispatch::LoadRecords{change.bytes(CommandBasis::kField)}, 0),
+                  true);
   const auto stale = changed_since(state_.book().book(), change);
   const auto command = command_of(change);
   const wire::Values before = command ? values_of(state_.book().book(), *command) : wire::Values();
@@ -296,6 +302,7 @@ client::Message SchedulingService::apply_outside_command(const client::Message& 
     store_attachments(change);
   }
   client::Message posting = news::command_done(kGroup, change, answer);
+  posting.erase(CommandBasis::kField);
   posting.erase(operators::kEngineerField);
   posting.erase(operators::kTwoPersonField);
   publisher_.publish({news::kCommandDone, std::move(posting)});
@@ -465,7 +472,7 @@ client::Message SchedulingService::answer(const client::Message& question) const
   }
   client::Message answer = what == State::kQuestion ? wire::to_message(describe_state())
                            : what == Foresight::kQuestion
-                               ? foresee(state_.book(), question, plant_now())
+                               ? foresee(state_.book(), question, plant_now(), past)
                                : answer_from(state_, question, past);
   // The digest encodes the whole book, so health checks do not get it.
   if (what == State::kQuestion && question.flag("digest"))

@@ -71,6 +71,7 @@ class SchedulingService {
     std::function<std::vector<dispatch::RecordLostPeriod>()> local_losses = nullptr;
     bool pauses_after_restore = false;  ///< The plant-file key fab.pause_after_restore.
     bool has_release3_file = false;     ///< See dispatch::Book::has_release3_file.
+    bool has_sensor_service = false;
   };
   /// Requires: before process.connect(); process, store, archive and bodies outlive the service.
   /// Without an archive the book keeps every lot. The store holds the log below level 4.

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "platform/base/time_text.h"
+#include "services/catalog/scanned_id.h"
 #include "services/plant_book/rules/recipe_states.h"
 #include "services/plant_book/rules/routes.h"
 #include "services/running/scheduling/queries/list_answers.h"
@@ -51,6 +52,9 @@ void add_lot(Values& values, const Book& book, const std::string& id, const std:
   if (const dispatch::PendingCheck* const check = dispatch::awaited_check(*lot)) {
     values.set(prefix + "waits for chart", check->chart);
   }
+  for (const auto& [key, value] : lot->facts.attributes)
+    values.set(prefix + "attribute " + key, value);
+  if (lot->facts.shipment) values.set(prefix + "shipped to", lot->facts.shipment->recipient);
   for (const auto& [step, tool] : lot->flow.dedications) {
     values.set(fmt::format("{}tool for step {}", prefix, step), tool);
   }
@@ -133,6 +137,16 @@ struct Describe {
                  std::string(labeled->ids.find(wafer)));
     }
     return values;
+  }
+  template <typename MaterialCommand>
+    requires requires(MaterialCommand command) { command.material; }
+  Values operator()(const MaterialCommand& command) const {
+    const auto rule = book.records.materials.find(catalog::normalize_id(command.material));
+    if (rule == book.records.materials.end()) return {};
+    const auto& expires_ms = rule->second.expires_ms;
+    return Values()
+        .set("blocked", rule->second.reason)
+        .set("expires", expires_ms ? format_plant_time(*expires_ms, /*with_seconds=*/true) : "");
   }
   Values operator()(const dispatch::ImportLots&) const { return {}; }  // See changes_of().
   Values operator()(const dispatch::ReleasePlan&) const {

@@ -48,6 +48,16 @@ LotNews hold_news(const Lot& lot) {
   return body;
 }
 
+/// Returns as much of a finished lot as hold_news() needs, because the lot may be archived.
+Lot finished_lot(const std::string& name, const std::vector<dispatch::Hold>& holds) {
+  Lot lot;
+  lot.id = name;
+  lot.state = dispatch::LotState::kFinished;
+  lot.holds = holds;
+  lot.facts.awaits_shipment = true;
+  return lot;
+}
+
 /// Returns the held lots, but no more than the alarm table can store. Those that have been held
 /// longest are chosen, so that a new hold does not clear the alarm of an older one.
 std::vector<const Lot*> lots_for_alarms(const dispatch::PlantBook& plant) {
@@ -112,6 +122,9 @@ void add_lots(const Book& book, const dispatch::Applied& applied, std::vector<Ne
   for (const std::string& name : applied.held) {
     const Lot* const lot = book.lot(name);
     if (lot != nullptr) items.push_back(item_of(news::kLotHeld, hold_news(*lot)));
+    const auto holds = book.records.finished_holds.find(name);
+    if (lot == nullptr && holds != book.records.finished_holds.end())
+      items.push_back(item_of(news::kLotHeld, hold_news(finished_lot(name, holds->second))));
   }
 }
 
@@ -129,15 +142,25 @@ std::string decided_lot(const Command& command) {
       command);
 }
 
-void add_decision(const Book& book, const Command& command, std::vector<NewsItem>& items) {
+void add_decision(const Book& book, const Command& command, const dispatch::Applied& applied,
+                  std::vector<NewsItem>& items) {
   if (const auto* const rework = std::get_if<dispatch::ReworkLot>(&command)) {
     LotNews body = about(rework->lot);
     body.step = rework->to_step;
     body.reason = rework->reason;
     items.push_back(item_of(news::kLotSentBack, body));
   }
+  const auto* const scrap = std::get_if<dispatch::ScrapWafers>(&command);
+  if (scrap != nullptr && applied.scrapped_wafers > 0) {
+    LotNews body = about(scrap->lot);
+    body.reason = scrap->reason;
+    items.push_back(
+        {news::kLotWafersScrapped, wire::to_message(body).set("wafers", applied.scrapped_wafers)});
+  }
   const Lot* const lot = book.lot(decided_lot(command));
   if (lot == nullptr || lot->state == dispatch::LotState::kHeld) return;
+  if (dispatch::is_held_after_finish(*lot) || std::ranges::count(applied.resumed, lot->id) > 0)
+    return;
   LotNews body = about(lot->id);
   const bool is_taken_out =
       dispatch::is_over(lot->state) && lot->state != dispatch::LotState::kFinished;
@@ -206,7 +229,7 @@ std::vector<NewsItem> news_of(const Book& book, const Command& command,
   add_lots(book, applied, items);
   for (const auto& warning : applied.warned) items.push_back(warning_news(book, warning, true));
   for (const auto& warning : applied.calmed) items.push_back(warning_news(book, warning, false));
-  if (!applied.refused) add_decision(book, command, items);
+  if (!applied.refused) add_decision(book, command, applied, items);
   return items;
 }
 
@@ -223,10 +246,14 @@ std::vector<news::Standing> standing_of(const dispatch::PlantBook& plant) {
   const auto add = [&all](NewsItem item) {
     all.push_back({std::move(item.subject), news::fitting(std::move(item.body))});
   };
-  for (const Lot* const lot : lots_for_alarms(plant)) {
-    LotNews body = hold_news(*lot);
+  const auto add_held = [&add](const Lot& lot) {
+    LotNews body = hold_news(lot);
     body.reason = cut_text(std::move(body.reason), alarms::kMaxTextBytes);
     add(item_of(news::kLotHeld, body));
+  };
+  for (const Lot* const lot : lots_for_alarms(plant)) add_held(*lot);
+  for (const auto& [name, holds] : book.records.finished_holds) {
+    if (all.size() < alarms::kMaxAlarms) add_held(finished_lot(name, holds));
   }
   for (const dispatch::Warning& warning : book.warnings) add(warning_news(book, warning, true));
   return all;

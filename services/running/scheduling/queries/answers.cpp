@@ -21,11 +21,13 @@
 #include "services/plant_book/types/limits.h"
 #include "services/plant_book/types/replicated_texts.h"
 #include "services/running/scheduling/driver/requests.h"
+#include "services/running/scheduling/queries/command_basis.h"
 #include "services/running/scheduling/queries/family_answers.h"
 #include "services/running/scheduling/queries/list_answers.h"
 #include "services/running/scheduling/queries/lot_answers.h"
 #include "services/running/scheduling/queries/lot_lookup.h"
 #include "services/running/scheduling/queries/operation_labels.h"
+#include "services/running/scheduling/queries/record_answers.h"
 #include "services/running/scheduling/queries/trace_answers.h"
 #include "stations/model/recipe_text.h"
 
@@ -61,6 +63,10 @@ Materials materials(const Book& book) {
     row.left_ml = static_cast<double>(bottle.left_microlitres) / 1000;
     if (bottle.warm_ms > book.now_ms) row.warm_ms = bottle.warm_ms;
     if (bottle.expires_ms > 0) row.expires_ms = bottle.expires_ms;
+  }
+  for (const auto& [key, rule] : book.records.materials) {
+    answer.restrictions.push_back({rule.id, rule.reason, std::nullopt, rule.expires_ms});
+    if (!rule.reason.empty()) answer.restrictions.back().blocked_ms = rule.blocked_ms;
   }
   return answer;
 }
@@ -251,6 +257,10 @@ Message answer_from(const SchedulingState& state, const Message& question,
   if (what == LotLocation::kQuestion) return said(locate_lot(book, archive, question.text("name")));
   if (what == Trace::kQuestion)
     return said(trace_page(book, archive, state.clock(), question_of<Trace>(question)));
+  if (what == RecordPage::kQuestion)
+    return said(read_record_page(book, archive, state.clock(), question_of<RecordPage>(question)));
+  if (what == CommandBasis::kQuestion)
+    return said(read_basis(book, archive, question.message("change")));
   if (what == Report::kQuestion) {
     dispatch::PlantReport report = question_of<Report>(question).totals_only
                                        ? dispatch::totals_of(state.book())
@@ -275,18 +285,23 @@ Message answer_from(const SchedulingState& state, const Message& question,
                        fmt::format("unknown query '{}'; allowed: lots, lot, why, report, stations, "
                                    "station, families, orders, waiting, rows, materials, recipes, "
                                    "transport, consequence, cut, model, state, trace, locate, "
-                                   "operate, scan",
+                                   "operate, scan, records, basis",
                                    what));
 }
 
-Message foresee(const dispatch::PlantBook& book, const Message& question,
-                dispatch::PlantTime at_ms) {
-  const Result<Message> resolved = resolve_operation(book.book(), question.message("change"));
+Message foresee(const dispatch::PlantBook& book, const Message& question, dispatch::PlantTime at_ms,
+                const LotArchive* archive) {
+  Message asked = question.message("change");
+  const Result<CommandBasis> basis = read_basis(book.book(), archive, asked);
+  if (!basis) return failure(basis.error(), "the command would be refused: ");
+  if (!basis->lot.empty()) asked.set("lot", basis->lot);
+  const Result<Message> resolved = resolve_names(book.book(), std::move(asked));
   if (!resolved) return failure(resolved.error(), "the command would be refused: ");
   const Message& change = *resolved;
   const Result<dispatch::Command> command = command_of(change, book.book().level);
-  const Result<std::string> line = command ? dispatch::consequence_of(book, *command, at_ms)
-                                           : Result<std::string>(std::unexpected(command.error()));
+  const Result<std::string> line =
+      command ? dispatch::consequence_of(book, *command, at_ms, basis->basis)
+              : Result<std::string>(std::unexpected(command.error()));
   if (!line) return failure(line.error(), "the command would be refused: ");
   Foresight answer;
   answer.consequence = *line;
@@ -350,6 +365,8 @@ LotRow row_of(const Book& book, const Lot& lot) {
   row.hold_reason = is_over ? lot.end_reason : dispatch::hold_text(lot);
   if (!is_over) row.hold = leading_hold(lot, dispatch::holds_in_effect(lot));
   row.outcome_unknown = lot.question.order != 0;
+  row.awaits_shipment = lot.facts.awaits_shipment;
+  row.is_imported = lot.facts.is_imported;
   return row;
 }
 

@@ -24,7 +24,7 @@ Cut cut_of(const dispatch::Book& book);
 
 /// To the question "consequence".
 wire::Message foresee(const dispatch::PlantBook& book, const wire::Message& question,
-                      dispatch::PlantTime at_ms);
+                      dispatch::PlantTime at_ms, const LotArchive* archive = nullptr);
 /// The reason that a command for a lot is out of date: the lot is no longer as its `seen` says.
 /// Empty: it has none, or that still holds.
 std::optional<std::string> changed_since(const dispatch::Book& book, const wire::Message& change);

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <iterator>
-#include <map>
 #include <span>
 #include <utility>
 
@@ -123,21 +122,9 @@ QuantityRow summarize_quantity(const dispatch::QuantityValues& quantity) {
 class HistoryRows {
  public:
   HistoryRows(const LotSources& sources, const dispatch::Lot& lot)
-      : sources_(sources), lot_(lot), origins_{{lot.serial, lot.id}} {}
+      : sources_(sources), names_(sources.state.book().book(), sources.archive, lot) {}
 
-  /// Returns the wafer's own ID, or else the name that is derived from its original lot. Returns an
-  /// empty string for a wafer that was not identified.
-  std::string wafer_name(const dispatch::Wafer& wafer) {
-    if (wafer.lot == 0) return {};
-    const auto [id, is_new_wafer] = own_ids_.try_emplace({wafer.lot, wafer.number});
-    if (is_new_wafer) {
-      id->second = find_wafer_id(sources_.state.book().book(), sources_.archive, lot_, wafer);
-    }
-    if (!id->second.empty()) return id->second;
-    const auto [origin, is_new] = origins_.try_emplace(wafer.lot);
-    if (is_new) origin->second = find_origin(wafer);
-    return fmt::format("{}.{:02}", origin->second, wafer.number);
-  }
+  std::string wafer_name(const dispatch::Wafer& wafer) { return names_.of(wafer); }
 
   /// Converts the newest records whose basic rows fit, and then adds the details, newest first.
   /// Returns the rows oldest first.
@@ -162,15 +149,6 @@ class HistoryRows {
   }
 
  private:
-  std::string find_origin(const dispatch::Wafer& wafer) const {
-    if (sources_.archive != nullptr) {
-      const auto origin = sources_.archive->lot(wafer.lot).value_or(std::nullopt);
-      if (origin) return origin->id;
-    }
-    const std::string name = dispatch::wafer_name(sources_.state.book().book(), wafer);
-    return name.substr(0, name.rfind('.'));
-  }
-
   /// Returns a row without details or values, which are marked as omitted.
   StepRow basic_row(const dispatch::StepRecord& done) const {
     StepRow row{done.step,
@@ -233,9 +211,7 @@ class HistoryRows {
   }
 
   const LotSources& sources_;
-  const dispatch::Lot& lot_;
-  std::map<std::pair<std::uint64_t, std::uint8_t>, std::string> own_ids_;  ///< Keyed by wafer.
-  std::map<std::uint64_t, std::string> origins_;  ///< Lot names, keyed by serial number.
+  WaferNames names_;
   std::size_t wafer_value_count_ = 0;
   std::size_t site_value_count_ = 0;
   std::size_t outcome_count_ = 0;

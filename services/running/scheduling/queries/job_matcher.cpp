@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <limits>
 
+#include "services/catalog/scanned_id.h"
+
 namespace cohort::services::scheduling {
 namespace {
 
@@ -19,7 +21,10 @@ WallTime from_unix_ms(std::int64_t ms) {
 
 JobMatcher::JobMatcher(const TraceFilter& filter, const stations::PlantClock& clock,
                        const std::vector<catalog::LostPeriod>& periods)
-    : filter_(filter), clock_(clock), period_{-kMaxUnixMs, kMaxUnixMs} {
+    : filter_(filter),
+      clock_(clock),
+      material_(catalog::normalize_id(filter.material)),
+      period_{-kMaxUnixMs, kMaxUnixMs} {
   if (filter.from) period_.first_ms = filter.from->ns / kNsPerMs;
   if (filter.to) period_.last_ms = (filter.to->ns / kNsPerMs) - (filter.to->ns % kNsPerMs == 0);
   for (const catalog::LostPeriod& period : periods) {
@@ -61,12 +66,31 @@ void JobMatcher::note_undetailed(const TimeSpan& plant_times) {
   if (times.overlaps(period_)) unchecked_.extend(times);
 }
 
+void JobMatcher::note_similar_materials(const JobView& job) {
+  const TimeSpan utc = trusted_times(job);
+  if (job.details.materials.empty() || !overlaps(utc.empty() ? estimate_utc(job.plant_times) : utc))
+    return;
+  const std::string key = catalog::similarity_key(material_);
+  for (const dispatch::Material& each : job.details.materials) {
+    if (catalog::similarity_key(each.name) == key) similar_materials_.insert(each.name);
+  }
+}
+
+std::int64_t JobMatcher::date_of(std::int64_t utc_ms, stations::PlantTime plant_ms) const {
+  if (utc_ms != 0 && !may_be_misdated({utc_ms, utc_ms})) return utc_ms;
+  const std::int64_t estimate = estimate_utc_ms(plant_ms);
+  return utc_ms == 0 || std::abs(estimate - utc_ms) > kMaxDateErrorMs ? estimate : utc_ms;
+}
+
 bool JobMatcher::matches(const JobView& job) {
   if (!filter_.station.empty() && job.station != filter_.station) return false;
   const auto& materials = job.details.materials;
   const bool has_material =
-      filter_.material.empty() ||
-      std::ranges::find(materials, filter_.material, &dispatch::Material::name) != materials.end();
+      filter_.material.empty() || std::ranges::any_of(materials, [this](const auto& each) {
+        return catalog::normalize_id(each.name) == material_;
+      });
+  if (!has_material && (filter_.recipe.empty() || job.details.recipe == filter_.recipe))
+    note_similar_materials(job);
   if (!has_material || (!filter_.recipe.empty() && job.details.recipe != filter_.recipe)) {
     if (job.lacks_details()) note_undetailed(job.plant_times);
     return false;
@@ -84,9 +108,10 @@ bool JobMatcher::may_match(const JobSummary& summary) {
     return name.empty() || summary.may_contain(key, name);
   };
   if (!allows(Key::kStation, filter_.station)) return false;
+  TimeSpan times = estimate_utc(summary.undated);
+  times.extend(summary.dated);
   if (allows(Key::kMaterial, filter_.material) && allows(Key::kRecipe, filter_.recipe) &&
-      (summary.dated.overlaps(period_) || may_be_misdated(summary.dated) ||
-       estimate_utc(summary.undated).overlaps(period_))) {
+      (times.overlaps(period_) || may_be_misdated(summary.dated))) {
     return true;
   }
   note_undetailed(summary.undetailed);
@@ -99,6 +124,7 @@ WallTime JobMatcher::start_of(const JobView& job) const {
 }
 
 void JobMatcher::add_warnings(Trace& trace) const {
+  for (const std::string& id : similar_materials_) trace.add_near_match(id);
   if (!unchecked_.empty()) {
     trace.add_warning({"details-missing",
                        "some older steps have no record of their materials or recipe and were not "

@@ -3,6 +3,8 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
+#include <string>
 #include <vector>
 
 #include "services/catalog/lost_period.h"
@@ -25,6 +27,10 @@ class JobMatcher {
   /// Returns the job's track-in time, which is an estimate if the record has no UTC times.
   WallTime start_of(const JobView& job) const;
 
+  /// Returns a recorded UTC time, or an estimate if it is zero or wrong.
+  std::int64_t date_of(std::int64_t utc_ms, stations::PlantTime plant_ms) const;
+  bool overlaps(const TimeSpan& utc_times) const { return utc_times.overlaps(period_); }
+
   /// Adds warnings about the jobs and summaries that were compared so far.
   void add_warnings(Trace& trace) const;
   /// Adds a warning if lots that closed before `purged_ms` could have matched.
@@ -36,10 +42,13 @@ class JobMatcher {
   bool may_be_misdated(const TimeSpan& utc_times) const;
   /// Returns the job's recorded times unless they are wrong. Empty if it has none.
   TimeSpan trusted_times(const JobView& job) const;
+  void note_similar_materials(const JobView& job);
   void note_undetailed(const TimeSpan& plant_times);
 
   const TraceFilter& filter_;
   stations::PlantClock clock_;
+  std::string material_;                     ///< Normalized.
+  std::set<std::string> similar_materials_;  ///< IDs of jobs that would match with this spelling.
   TimeSpan period_;
   std::vector<TimeSpan> setbacks_;  ///< The dates that the host clock has shown twice.
   TimeSpan unchecked_;  ///< UTC times of the jobs that lack the details that the filter needs.

@@ -10,6 +10,7 @@
 #include "services/catalog/causes.h"
 #include "services/clients/scheduling/trace/api.h"
 #include "services/plant_book/report.h"
+#include "services/plant_book/rules/attributes.h"
 #include "services/plant_book/rules/eligibility.h"
 #include "services/plant_book/rules/recipe_states.h"
 #include "services/plant_book/rules/rules.h"
@@ -18,9 +19,11 @@
 #include "services/plant_book/rules/typed_values.h"
 #include "services/plant_book/types/hold_facts.h"
 #include "services/running/scheduling/queries/answers.h"
+#include "services/running/scheduling/queries/command_basis.h"
 #include "services/running/scheduling/queries/family_answers.h"
 #include "services/running/scheduling/queries/history_reply.h"
 #include "services/running/scheduling/queries/list_answers.h"
+#include "services/running/scheduling/queries/lot_lookup.h"
 #include "services/running/scheduling/storage/wafer_history.h"
 
 namespace cohort::services::scheduling {
@@ -42,6 +45,13 @@ bool includes_archive(const Lots::Question& question) {
   return !is_wip_only(question) && !question.recent;
 }
 
+bool is_selected(const Lot& lot, const Lots::Question& question, LotArchive::State state) {
+  const bool is_held = state == dispatch::LotState::kHeld && dispatch::is_held_after_finish(lot);
+  return (!state || lot.state == *state || is_held) &&
+         (!question.unshipped || lot.facts.awaits_shipment) &&
+         dispatch::has_attributes(lot.facts.attributes, question.attributes);
+}
+
 /// Returns the book's lots that match the query, in start order.
 std::vector<const Lot*> matching_lots(const Book& book, const Lots::Question& question,
                                       LotArchive::State state) {
@@ -49,7 +59,7 @@ std::vector<const Lot*> matching_lots(const Book& book, const Lots::Question& qu
   for (const auto* part : {&book.active, &book.past}) {
     if (is_wip_only(question) && part == &book.past) continue;
     for (const auto& [name, lot] : *part) {
-      if (state && lot.state != *state) continue;
+      if (!is_selected(lot, question, state)) continue;
       if (passes_filter(book, lot, question.wip)) matching.push_back(&lot);
     }
   }
@@ -110,6 +120,13 @@ std::optional<std::int64_t> count_moves(const LotSources& sources, const Lot& lo
 LotRow row_with_moves(const LotSources& sources, const Lot& lot) {
   LotRow row = row_of(sources.state.book().book(), lot);
   row.moves = count_moves(sources, lot);
+  for (const auto& [key, value] : lot.facts.attributes) row.attributes.push_back({key, value});
+  if (const auto& sent = lot.facts.shipment)
+    row.shipment = {sent->at_ms, sent->recipient, sent->reference};
+  if (!dispatch::is_held_after_finish(lot)) return row;
+  row.state = to_string(dispatch::LotState::kHeld);
+  row.hold_reason = dispatch::hold_text(lot);
+  row.hold = leading_hold(lot, dispatch::holds_in_effect(lot));
   return row;
 }
 
@@ -123,19 +140,43 @@ Result<LotRow> row_at(const LotSources& sources, const LotRef& place) {
   return row_with_moves(sources, **past);
 }
 
-Result<Lot> find_lot(const LotSources& sources, const std::string& name) {
-  if (const Lot* const lot = sources.state.book().book().lot(name)) return *lot;
-  if (sources.archive != nullptr) {
-    const auto serial = sources.archive->find(name);
-    if (!serial) return std::unexpected(serial.error());
-    if (*serial) {
-      auto lot = sources.archive->lot(**serial);
-      if (!lot) return std::unexpected(lot.error());
-      if (*lot) return std::move(**lot);
-    }
+/// Returns the closed lots in the archive that a filter selects, in start order.
+Result<std::vector<std::uint64_t>> search_archive(const Book& book, const LotArchive& archive,
+                                                  const Lots::Question& question,
+                                                  LotArchive::State state) {
+  constexpr std::size_t kMaxCandidates = 5'000;
+  std::string key(question.unshipped || state == dispatch::LotState::kHeld ? kUnshippedKey : "");
+  for (const std::string& item : catalog::split_list(question.attributes)) {
+    if (key.empty() && !item.ends_with('=')) key = attribute_key(item);
   }
-  return make_error(Errc::kInvalidArgument, fmt::format("lot '{}' is unknown", name),
-                    catalog::cause::kLotUnknown);
+  Result<std::vector<std::uint64_t>> candidates;
+  if (state == dispatch::LotState::kHeld) {
+    for (const auto& [name, holds] : book.records.finished_holds) {
+      const auto serial = book.lot(name) == nullptr ? archive.find(name) : std::nullopt;
+      if (!serial) return std::unexpected(serial.error());
+      if (*serial) candidates->push_back(**serial);
+    }
+    if (question.attributes.empty()) return std::ranges::sort(*candidates), candidates;
+  } else {
+    candidates = key.empty() ? archive.serials(state, 0, kMaxCandidates + 1)
+                             : archive.possible_lots_with(key);
+  }
+  if (!candidates) return candidates;
+  if (candidates->size() > kMaxCandidates) {
+    return make_error(
+        Errc::kLimit,
+        fmt::format("more than {} closed lots may match; use cohort lots export --table lots",
+                    kMaxCandidates),
+        catalog::cause::kLimitExceeded);
+  }
+  std::vector<std::uint64_t> matching;
+  for (const std::uint64_t serial : *candidates) {
+    const auto lot = archive.lot(serial);
+    if (!lot) return std::unexpected(lot.error());
+    if (*lot && is_selected(**lot, question, state)) matching.push_back(serial);
+  }
+  std::ranges::sort(matching);
+  return matching;
 }
 
 PlannedValueRow to_planned_value_row(const stations::PlannedMeasurement& planned, const Lot& lot) {
@@ -220,6 +261,8 @@ Result<Lots> list_lots(const LotSources& sources, const Lots::Question& question
                                    dispatch::all_words<dispatch::LotState>()));
   }
   if (auto valid = check_filter(book, question.wip); !valid) return std::unexpected(valid.error());
+  if (auto valid = dispatch::with_attributes({}, question.attributes); !valid)
+    return std::unexpected(valid.error());
   if (state && dispatch::is_over(*state) && question.wip != WipFilter()) {
     return no_such_lot(fmt::format(
         "cannot filter {} lots: the product, priority, area and family filters apply only to WIP",
@@ -230,16 +273,27 @@ Result<Lots> list_lots(const LotSources& sources, const Lots::Question& question
   const std::int64_t offset = std::clamp<std::int64_t>(question.offset, 0, INT64_MAX - limit);
   const bool has_past = sources.archive != nullptr && includes_archive(question);
   Lots answer;
-  answer.total = std::ssize(lots) + (has_past ? sources.archive->count(state) : 0);
+  const bool has_search =
+      question.unshipped || !question.attributes.empty() || state == dispatch::LotState::kHeld;
   std::vector<LotRef> page;
-  if (has_past) {
+  if (has_past && !has_search) {
+    answer.total = std::ssize(lots) + sources.archive->count(state);
     auto both = page_of(lots, *sources.archive, state, offset, limit);
     if (!both) return std::unexpected(both.error());
     page = std::move(*both);
   } else {
-    for (std::int64_t at = offset; at < std::min(std::ssize(lots), offset + limit); ++at) {
-      page.emplace_back(lots[static_cast<std::size_t>(at)]);
-    }
+    Result<std::vector<std::uint64_t>> archived;
+    if (has_past) archived = search_archive(book, *sources.archive, question, state);
+    if (!archived) return std::unexpected(archived.error());
+    page.assign(archived->begin(), archived->end());
+    page.insert(page.end(), lots.begin(), lots.end());
+    std::ranges::sort(page, {}, [](const LotRef& each) {
+      const auto* const lot = std::get_if<const Lot*>(&each);
+      return lot != nullptr ? (*lot)->serial : std::get<std::uint64_t>(each);
+    });
+    answer.total = std::ssize(page);
+    page.erase(page.begin() + std::min(answer.total, offset + limit), page.end());
+    page.erase(page.begin(), page.begin() + std::min(answer.total, offset));
   }
   for (const LotRef& place : page) {
     auto row = row_at(sources, place);
@@ -254,7 +308,7 @@ Result<Lots> list_lots(const LotSources& sources, const Lots::Question& question
 }
 
 Result<Why> why_lot(const LotSources& sources, const std::string& name) {
-  const auto lot = find_lot(sources, name);
+  const auto lot = find_lot(sources.state.book().book(), sources.archive, name);
   if (!lot) return std::unexpected(lot.error());
   Why answer{lot->id, dispatch::why(sources.state.book(), *lot)};
   answer.user_texts = find_user_texts(sources.state.book().book(), *lot, answer.why);
@@ -266,7 +320,7 @@ Result<Why> why_lot(const LotSources& sources, const std::string& name) {
 Result<LotDetail> show_lot(const LotSources& sources, const std::string& name,
                            const HistoryPage& page) {
   const SchedulingState& state = sources.state;
-  const auto found = find_lot(sources, name);
+  const auto found = find_lot(sources.state.book().book(), sources.archive, name);
   if (!found) return std::unexpected(found.error());
   const Lot& lot = *found;
   LotDetail answer;
@@ -277,9 +331,10 @@ Result<LotDetail> show_lot(const LotSources& sources, const std::string& name,
   answer.messages_station = find_messages_station(state.book().book(), lot);
   answer.queue = describe_queue_status(state.book(), lot);
   std::optional<WallTime> closed;
-  if (dispatch::is_over(lot.state) && state.restart_info()) {
+  if (dispatch::is_over(lot.state) && !lot.facts.awaits_shipment && state.restart_info()) {
+    const auto& shipment = lot.facts.shipment;
     // A lost period begins with the last entry that was kept, which may have closed this lot.
-    closed = state.restart_info()->wall_at(lot.finished_ms - 1);
+    closed = state.restart_info()->wall_at((shipment ? shipment->at_ms : lot.finished_ms) - 1);
   }
   answer.lost_periods =
       catalog::select_lot_periods(state.book().book().recovery.lost_periods, closed);
@@ -310,7 +365,10 @@ bool needs_archive(const SchedulingState& state, const wire::Message& question) 
   const Book& book = state.book().book();
   if (book.archive.entries == 0) return false;
   const std::string what = question.text("question");
-  if (what == Trace::kQuestion || what == LotLocation::kQuestion) return true;
+  if (what == Trace::kQuestion || what == LotLocation::kQuestion || what == RecordPage::kQuestion)
+    return true;
+  if (what == CommandBasis::kQuestion || what == Foresight::kQuestion)
+    return basis_needs_archive(book, question.message("change"));
   if (what == Lots::kQuestion) {
     return includes_archive(
         wire::from_message<Lots::Question>(question).value_or(Lots::Question()));

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "services/catalog/causes.h"
+#include "services/catalog/scanned_id.h"
 #include "services/plant_book/dispatch_list.h"
 #include "services/plant_book/report.h"
 #include "services/plant_book/rules/permits.h"
@@ -87,13 +88,15 @@ std::vector<LotStep::Batch> find_last_batches(const Book& book,
   return batches;
 }
 
-bool is_known_mask(const Book& book, const std::string& name) {
-  const auto uses_mask = [&name](const stations::Route& route) {
+/// `id` is normalized.
+bool is_known_mask(const Book& book, const std::string& id) {
+  const auto is_same = [&id](const std::string& name) { return catalog::normalize_id(name) == id; };
+  const auto uses_mask = [&](const stations::Route& route) {
     return std::ranges::any_of(route.step_specs,
-                               [&name](const auto& step) { return step.second.mask == name; });
+                               [&](const auto& step) { return is_same(step.second.mask); });
   };
-  return !name.empty() &&
-         (std::ranges::count(book.reticles, name, &dispatch::BookReticle::name) > 0 ||
+  return !id.empty() &&
+         (std::ranges::any_of(book.reticles, is_same, &dispatch::BookReticle::name) ||
           std::ranges::any_of(book.model.routes, uses_mask) ||
           std::ranges::any_of(book.earlier_routes, [&uses_mask](const auto& earlier) {
             return uses_mask(earlier.second.route);
@@ -320,10 +323,15 @@ Result<ScanMatch> match_scan(const Book& book, const LotArchive* archive, const 
   if (location.error().cause != catalog::cause::kLotUnknown) {
     return std::unexpected(location.error());
   }
-  match.is_mask = is_known_mask(book, text);
+  if (std::string tool = respell_station(book, text); book.station(tool) != nullptr) {
+    match.station = std::move(tool);
+    return match;
+  }
+  const std::string id = catalog::normalize_id(text);
+  match.is_mask = is_known_mask(book, id);
   std::set<std::string> materials;
   for_each_material_batch(book, [&](const dispatch::Material& batch, dispatch::PlantTime) {
-    if (batch.name == text) materials.insert(batch.substance);
+    if (catalog::normalize_id(batch.name) == id) materials.insert(batch.substance);
   });
   match.materials.assign(materials.begin(), materials.end());
   return match;

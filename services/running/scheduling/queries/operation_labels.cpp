@@ -10,6 +10,7 @@
 #include "services/catalog/command.h"
 #include "services/clients/scheduling/api.h"
 #include "services/plant_book/rules/routes.h"
+#include "services/running/scheduling/queries/lot_lookup.h"
 #include "stations/model/limits.h"
 
 namespace cohort::services::scheduling {
@@ -48,9 +49,27 @@ std::string describe_labels(const stations::Route& route) {
   return "allowed: " + text;
 }
 
+/// Replaces the scanned or typed names of existing lots and tools with their recorded spelling.
+void respell_names(const dispatch::Book& book, wire::Message& change) {
+  const catalog::Command* const command = catalog::find_message(kGroup, change.text("command"));
+  if (command == nullptr || command->target != catalog::Target::kLot ||
+      command->message == dispatch::ReleaseLots::kCommand)
+    return;
+  for (const char* const field : {"lot", "into"}) {
+    if (change.has(field)) change.set(field, respell_lot(book, change.text(field)));
+  }
+  if (change.has("station")) change.set("station", respell_station(book, change.text("station")));
+  if (!change.has("more_lots") || command->message != dispatch::TrackIn::kCommand) return;
+  std::vector<std::string> lots = catalog::split_list(change.text("more_lots"));
+  if (lots.size() > stations::limits::kLotsPerJob) return;
+  for (std::string& lot : lots) lot = respell_lot(book, lot);
+  change.set("more_lots", catalog::join_list(lots));
+}
+
 }  // namespace
 
-Result<wire::Message> resolve_operation(const dispatch::Book& book, wire::Message change) {
+Result<wire::Message> resolve_names(const dispatch::Book& book, wire::Message change) {
+  if (book.rules().has(feature::kLotRecords)) respell_names(book, change);
   if (!change.has(kOperationField) || !book.rules().has(feature::kOperations)) return change;
   const auto invalid = [](std::string text) {
     return make_error(Errc::kInvalidArgument, std::move(text), catalog::cause::kStepInvalid);

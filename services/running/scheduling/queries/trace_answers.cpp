@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "platform/base/instrument.h"
+#include "services/clients/scheduling/records.h"
 #include "services/plant_book/rules/permits.h"
 #include "services/plant_book/rules/wafers.h"
 #include "services/running/scheduling/queries/job_matcher.h"
@@ -60,12 +61,6 @@ const dispatch::WaferMerge* find_merge(const dispatch::Lot& lot, const dispatch:
     if (merge.wafer.is_same(wafer)) return &merge;
   }
   return nullptr;
-}
-
-Trace::Warning incomplete_archive_warning() {
-  return {"archive-incomplete",
-          "parts of the lot history are missing from the archive, so wafers may be missing from "
-          "the list; see the alarm site.N.archive"};
 }
 
 /// Collects the wafers of one page. After an error from the archive, it reads nothing more.
@@ -201,6 +196,16 @@ class PageTracer {
     std::uint32_t archived_steps = lot.earlier.steps;
     // Below level 5, a closed lot's entry does not say how many steps precede it.
     const bool is_archived = !in_book_.contains(lot.serial);
+    if (lot.facts.has_amendments) {
+      // A correction may replace an archived step, which the index does not know yet.
+      const dispatch::ArchivedSteps all = checked(full_history(archive_, lot));
+      count_records(all);
+      if (all.steps.size() < dispatch::history_size(lot))
+        page_.add_warning(incomplete_archive_warning());
+      match_records(all.steps, all.notes, 0, matches);
+      match_open_job(lot, matches);
+      return matches;
+    }
     if (!error_ && (is_archived || archive_may_match(lot.serial))) {
       const dispatch::ArchivedSteps earlier = checked(archive_->earlier_history(lot.serial));
       count_records(earlier);
@@ -271,7 +276,7 @@ class PageTracer {
     Trace::Wafer& row = page_.wafers.emplace_back();
     row.wafer = lot.ids.find(wafer);
     if (row.wafer.empty()) row.wafer = wafer_name(wafer);
-    row.id = (100 * wafer.lot) + wafer.number;
+    row.id = id_of(wafer);
     row.lot = lot.id;
     row.slot = wafer.slot;
     row.state = dispatch::to_string(lot.state);
@@ -282,7 +287,7 @@ class PageTracer {
       row.status = "scrapped";
     } else if (dispatch::is_over(lot.state)) {
       row.out = lot.state == dispatch::LotState::kFinished;
-      row.status = row.out ? "shipped" : "cancelled";
+      row.status = lot.facts.awaits_shipment ? Trace::kFinished : row.out ? "shipped" : "cancelled";
     } else {
       row.status = Trace::kWip;
       row.out = book_.is_done(lot);
@@ -375,6 +380,18 @@ void warn_about_archive(const dispatch::Book& book, const LotArchive* archive,
 
 }  // namespace
 
+Trace::Warning incomplete_archive_warning() {
+  return {"archive-incomplete",
+          "parts of the lot history are missing from the archive, so wafers may be missing from "
+          "the list; see the alarm site.N.archive"};
+}
+
+void warn_about_gaps(const dispatch::Book& book, const LotArchive* archive,
+                     const TraceFilter& filter, const JobMatcher& matcher, Trace& page) {
+  warn_about_archive(book, archive, matcher, page);
+  warn_about_lost_periods(book, filter, page);
+}
+
 Result<Trace> trace_page(const dispatch::Book& book, const LotArchive* archive,
                          const stations::PlantClock& clock, const Trace::Question& question,
                          const TracePageLimits& limits) {
@@ -387,8 +404,7 @@ Result<Trace> trace_page(const dispatch::Book& book, const LotArchive* archive,
   Trace page;
   JobMatcher matcher(question.filter, clock, book.recovery.lost_periods);
   if (question.cursor.empty()) warn_about_unknown_names(book, question.filter, page);
-  warn_about_archive(book, archive, matcher, page);
-  warn_about_lost_periods(book, question.filter, page);
+  warn_about_gaps(book, archive, question.filter, matcher, page);
 
   PageTracer tracer(book, archive, matcher, page);
   const std::uint64_t newest = book.counters.lots_released;

@@ -9,6 +9,7 @@
 
 #include "services/clients/scheduling/trace/api.h"
 #include "services/plant_book/state/book.h"
+#include "services/running/scheduling/queries/job_matcher.h"
 #include "services/running/scheduling/storage/lot_archive.h"
 #include "stations/model/plant_clock.h"
 
@@ -27,5 +28,10 @@ struct TracePageLimits {
 Result<Trace> trace_page(const dispatch::Book& book, const LotArchive* archive,
                          const stations::PlantClock& clock, const Trace::Question& question,
                          const TracePageLimits& limits = {});
+
+/// Adds the warnings about lost periods, purged lots and a damaged archive.
+void warn_about_gaps(const dispatch::Book& book, const LotArchive* archive,
+                     const TraceFilter& filter, const JobMatcher& matcher, Trace& page);
+Trace::Warning incomplete_archive_warning();
 
 }  // namespace cohort::services::scheduling

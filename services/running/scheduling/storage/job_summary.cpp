@@ -2,6 +2,8 @@
 
 #include <functional>
 
+#include "services/catalog/scanned_id.h"
+
 namespace cohort::services::scheduling {
 namespace {
 
@@ -13,10 +15,11 @@ TimeSpan span_between(std::int64_t one_ms, std::int64_t other_ms) {
 std::array<std::size_t, 4> bit_positions(JobSummary::Key key, std::string_view name) {
   // FNV-1a, then a finalizer, because names often differ only in their last character.
   std::uint64_t hash = 0xcbf29ce484222325ULL + static_cast<std::uint8_t>(key);
-  for (const char c : name) hash = (hash ^ static_cast<std::uint8_t>(c)) * 0x100000001b3ULL;
+  const bool is_material = key == JobSummary::Key::kMaterial;
+  const std::string text = is_material ? catalog::similarity_key(name) : std::string(name);
+  for (const char c : text) hash = (hash ^ static_cast<std::uint8_t>(c)) * 0x100000001b3ULL;
   hash = (hash ^ (hash >> 32U)) * 0x9e3779b97f4a7c15ULL;
   hash ^= hash >> 32U;
-  const bool is_material = key == JobSummary::Key::kMaterial;
   const std::size_t offset = is_material ? 0 : 8 * JobSummary::kMaterialBytes;
   const std::size_t size = 8 * (is_material ? JobSummary::kMaterialBytes : JobSummary::kOtherBytes);
   std::array<std::size_t, 4> positions{};
@@ -69,6 +72,10 @@ void JobSummary::add(const JobSummary& other) {
   undetailed.extend(other.undetailed);
 }
 
+void JobSummary::add_time(std::int64_t utc_ms, dispatch::PlantTime plant_ms) {
+  utc_ms == 0 ? undated.extend({plant_ms, plant_ms}) : dated.extend({utc_ms, utc_ms});
+}
+
 void JobSummary::match_everything() {
   bits.fill(0xff);
   dated = {std::numeric_limits<std::int64_t>::min(), std::numeric_limits<std::int64_t>::max()};
@@ -78,6 +85,24 @@ bool JobSummary::may_contain(Key key, std::string_view name) const {
   return std::ranges::all_of(bit_positions(key, name), [this](std::size_t position) {
     return ((bits[position / 8] >> (position % 8)) & 1) != 0;
   });
+}
+
+std::string wafer_key(std::string_view id) {
+  return "wafer:" + catalog::normalize_id(id);
+}
+
+std::string attribute_key(std::string_view item) {
+  return "attribute:" + catalog::normalize_id(item);
+}
+
+std::vector<std::string> index_keys(const dispatch::Lot& lot) {
+  std::vector<std::string> keys;
+  keys.reserve(lot.ids.wafers.size());
+  for (const dispatch::WaferId& wafer : lot.ids.wafers) keys.push_back(wafer_key(wafer.id));
+  for (const auto& [key, value] : lot.facts.attributes)
+    keys.push_back(attribute_key(key + "=" + value));
+  if (lot.facts.awaits_shipment) keys.emplace_back(kUnshippedKey);
+  return keys;
 }
 
 }  // namespace cohort::services::scheduling

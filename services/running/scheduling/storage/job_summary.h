@@ -8,7 +8,9 @@
 #include <cstdint>
 #include <limits>
 #include <optional>
+#include <string>
 #include <string_view>
+#include <vector>
 
 #include "services/plant_book/types/lot.h"
 
@@ -39,7 +41,10 @@ struct JobView {
   /// Returns an empty span if the record has no UTC times.
   TimeSpan utc_times() const;
   /// Returns true if the job's materials were not recorded. Its recipe may be missing too.
-  bool lacks_details() const { return details.recipe_version.empty(); }
+  bool lacks_details() const {
+    return details.recipe_version.empty() && details.content_version.empty() &&
+           details.started_by.empty() && details.materials.empty();
+  }
 };
 
 /// Returns no value for a skipped step.
@@ -62,9 +67,17 @@ struct JobSummary {
 
   void add(const JobView& job);
   void add(const JobSummary& other);
+  /// Extends the periods by the time of an entry other than a job. `utc_ms` may be zero.
+  void add_time(std::int64_t utc_ms, dispatch::PlantTime plant_ms);
   /// Makes the summary match every name and period, for a history that cannot be summarized.
   void match_everything();
   bool may_contain(Key key, std::string_view name) const;
 };
+
+/// The keys by which the archive's index finds a closed lot.
+inline constexpr std::string_view kUnshippedKey = "unshipped";
+std::string wafer_key(std::string_view id);
+std::string attribute_key(std::string_view item);  ///< `item` is "KEY=VALUE".
+std::vector<std::string> index_keys(const dispatch::Lot& lot);
 
 }  // namespace cohort::services::scheduling

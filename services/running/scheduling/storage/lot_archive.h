@@ -61,7 +61,12 @@ class LotArchive {
                                                      std::int64_t limit) const = 0;
   /// Returns the serial number of the most recent lot with this name.
   virtual Result<std::optional<std::uint64_t>> find(std::string_view name) const = 0;
-  /// Reads a lot, without the steps and notes that earlier_history() returns.
+  /// Returns the recorded names that differ from `name` only in case, but at most two.
+  virtual Result<std::vector<std::string>> find_ignoring_case(std::string_view /*name*/) const {
+    return {};
+  }
+  /// Reads a lot with its amendments, but without the steps and notes that earlier_history()
+  /// returns.
   virtual Result<std::optional<dispatch::Lot>> lot(std::uint64_t serial) const = 0;
   /// Returns the steps and notes that were archived while the lot was active, in order.
   virtual Result<dispatch::ArchivedSteps> earlier_history(std::uint64_t serial) const = 0;
@@ -93,6 +98,11 @@ class LotArchive {
     auto all = serials({}, 0, count({}));
     if (all) std::ranges::reverse(*all);
     return all;
+  }
+  /// Returns the closed lots that may have this key of index_keys(), newest first.
+  /// Errors: kNotServing while the index is far behind.
+  virtual Result<std::vector<std::uint64_t>> possible_lots_with(std::string_view key) const {
+    return possible_holders_of_id(key);
   }
   /// Returns true if the archive has an entry that purged expired lots.
   virtual bool has_purged() const { return false; }

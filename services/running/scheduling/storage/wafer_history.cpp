@@ -108,11 +108,12 @@ class WaferTracer {
 }  // namespace
 
 Result<dispatch::ArchivedSteps> full_history(const LotArchive* archive, const dispatch::Lot& lot) {
-  if (archive == nullptr) return dispatch::ArchivedSteps{lot.serial, lot.history, lot.notes};
-  Result<dispatch::ArchivedSteps> history = archive->earlier_history(lot.serial);
+  Result<dispatch::ArchivedSteps> history = dispatch::ArchivedSteps{lot.serial, {}};
+  if (archive != nullptr) history = archive->earlier_history(lot.serial);
   if (!history) return history;
   history->steps.insert(history->steps.end(), lot.history.begin(), lot.history.end());
   history->notes.insert(history->notes.end(), lot.notes.begin(), lot.notes.end());
+  dispatch::apply_amendments(history->steps, history->notes);
   return history;
 }
 

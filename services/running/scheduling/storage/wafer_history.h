@@ -26,8 +26,8 @@ struct WaferHistory {
   bool incomplete = false;
 };
 
-/// Returns the lot's steps and notes, including those that are archived or inherited from its
-/// parent lot.
+/// Returns the lot's corrected steps and its notes, including those that are archived or inherited
+/// from its parent lot.
 Result<dispatch::ArchivedSteps> full_history(const LotArchive* archive, const dispatch::Lot& lot);
 
 /// Drops all but the newest `count` steps and the notes before them, and marks the history as

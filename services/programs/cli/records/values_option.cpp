@@ -1,0 +1,132 @@
+#include "services/programs/cli/records/values_option.h"
+
+#include <fmt/ranges.h>
+
+#include <filesystem>
+
+#include "platform/config/files.h"
+#include "services/clients/authorization/seal.h"
+#include "services/programs/cli/lots/scheduling_calls.h"
+#include "services/programs/cli/output_path.h"
+#include "services/programs/cli/records/result_file.h"
+
+namespace cohort::cli {
+namespace {
+
+namespace catalog = services::catalog;
+namespace scheduling = services::scheduling;
+
+constexpr std::size_t kMaxResultFileBytes = std::size_t{64} << 20U;
+
+/// Removes an option that is no field of the command from the arguments, and returns its value.
+std::string take_option(Arguments& arguments, std::string_view name) {
+  const auto node = arguments.extract(fmt::format("--{}", name));
+  return node ? node.mapped() : std::string();
+}
+
+Result<sensors::Layout> take_layout(Arguments& arguments) {
+  Result<sensors::Layout> layout;
+  if (const std::string path = take_option(arguments, "layout"); !path.empty()) {
+    const Result<std::string> text = config::read_text_file(path);
+    if (!text) return std::unexpected(text.error());
+    layout = sensors::parse_layout_file(*text, path, result_layout_options());
+  }
+  for (const sensors::LayoutOption& option : result_layout_options()) {
+    const std::string given = take_option(arguments, option.name);
+    if (layout && !given.empty()) (*layout)[std::string(option.name)] = catalog::split_list(given);
+  }
+  return layout;
+}
+
+Result<std::string> read_result_bytes(const std::string& path) {
+  auto in = config::open_input_file(path);
+  if (!in) return std::unexpected(in.error());
+  std::string bytes;
+  for (char letter = 0; bytes.size() <= kMaxResultFileBytes && in->get(letter);) bytes += letter;
+  if (in->bad()) return make_error(Errc::kIo, "cannot read " + path);
+  if (bytes.size() > kMaxResultFileBytes)
+    return make_error(Errc::kLimit, path + " is larger than 64 MiB");
+  return bytes;
+}
+
+void print_file_results(const Context& context, const FileResults& results,
+                        const scheduling::LotDetail& lot) {
+  context.line(harmless(fmt::format("read {}", fmt::join(results.remarks, "; "))));
+  Table table("QUANTITY|>SLOT|WAFER|VALUES");
+  for (const auto& [quantity, slot, values] : results.entries) {
+    const auto wafer = std::ranges::find(lot.wafer_slots, slot, &scheduling::LotDetail::Slot::slot);
+    const bool is_named = wafer != lot.wafer_slots.end();
+    table.row({quantity, is_named ? cell(slot) : cell(""), cell(is_named ? wafer->wafer : ""),
+               fmt::format("{}", fmt::join(values, ", "))});
+  }
+  context.printer->table(table);
+}
+
+Result<void> apply_result_file(const Context& context, const std::string& path,
+                               const scheduling::LotDetail& lot, Arguments& arguments) {
+  const Result<sensors::Layout> layout = take_layout(arguments);
+  if (!layout) return std::unexpected(layout.error());
+  const Result<std::string> bytes = read_result_bytes(path);
+  const auto file =
+      bytes ? table::TableFile::from_bytes(*bytes, path) : std::unexpected(bytes.error());
+  const auto results = file ? read_result_file(*file, *layout, lot) : std::unexpected(file.error());
+  if (!results) return std::unexpected(results.error());
+  if (!context.json) print_file_results(context, *results, lot);
+  arguments["values"] = catalog::join_list(results->items());
+  const Bytes digest = services::operators::sha256(Bytes(bytes->begin(), bytes->end()));
+  arguments["source"] =
+      fmt::format("{} (SHA-256 {})", harmless(std::filesystem::path(path).filename().native()),
+                  services::operators::to_hex(digest));
+  const std::string saved = take_option(arguments, "save-layout");
+  if (saved.empty()) return {};
+  if (auto allowed = config::check_not_an_input(saved, {path, context.plant().path}); !allowed)
+    return allowed;
+  return config::write_file(
+      saved, sensors::format_layout_file(*layout, result_layout_options(), "lots track-out"));
+}
+
+}  // namespace
+
+void add_values_options(CLI::App& command, const std::shared_ptr<Arguments>& arguments) {
+  CLI::Option* file = nullptr;
+  const auto add = [&](const sensors::LayoutOption& option) {
+    const std::string name = fmt::format("--{}", option.name);
+    const std::string help(option.help);
+    const auto store = [arguments, name](const std::vector<std::string>& items) {
+      (*arguments)[name] = catalog::join_list(items);
+    };
+    CLI::Option* added = nullptr;
+    if (option.kind == sensors::LayoutOption::Kind::kFlag) {
+      added = command.add_flag_callback(name, [store] { store({"true"}); }, help);
+    } else {
+      added = command.add_option_function<std::vector<std::string>>(name, store, help)
+                  ->allow_extra_args(false)
+                  ->check(require_text)
+                  ->type_name(std::string(option.type));
+      if (option.kind == sensors::LayoutOption::Kind::kText) added->expected(1);
+    }
+    if (file != nullptr) added->needs(file);
+    return added->group("Results from a file");
+  };
+  using Kind = sensors::LayoutOption::Kind;
+  file = add({"values", Kind::kText, "FILE", "read the values from a tool's result table"})
+             ->excludes("--value")
+             ->excludes("--source");
+  add({"layout", Kind::kText, "FILE", "read the options below from a saved layout"});
+  add({"save-layout", Kind::kText, "FILE", "save the options below for the tool's next file"});
+  for (const sensors::LayoutOption& option : result_layout_options()) add(option);
+}
+
+task::Task<Result<void>> read_values_option(Context context, Arguments* arguments) {
+  const std::string path = take_option(*arguments, "values");
+  if (path.empty()) co_return Result<void>();
+  const scheduling::LotDetail::Question question{catalog::text_of(*arguments, "lot")};
+  const auto lot = co_await scheduling::ask<scheduling::LotDetail>(context.process(), question);
+  if (!lot) co_return std::unexpected(lot.error());
+  Result<void> done = apply_result_file(context, path, *lot, *arguments);
+  // A local I/O error must not be mistaken for an unreachable plant.
+  if (!done) done.error().code = Errc::kRefused;
+  co_return done;
+}
+
+}  // namespace cohort::cli
