@@ -24,10 +24,10 @@ struct Folder {
   QTemporaryDir folder;
 };
 
-/// The book keeps one closed lot, and two steps of each lot.
+/// The book keeps two closed lots, and two steps of each lot.
 struct Line : Folder, test::RecordLine {
   explicit Line(const stations::PlantModel& model = test::record_model())
-      : RecordLine(folder.path().toStdString(), {1, 2}, model) {}
+      : RecordLine(folder.path().toStdString(), {2, 2}, model) {}
 
   Lot lot(const std::string& name) const {
     return scheduling::find_lot(book(), archive.get(), name).value();
@@ -67,7 +67,7 @@ struct Line : Folder, test::RecordLine {
   void archive_lot(const std::string& name, const std::string& batch = "R-17") {
     start(name);
     run(name, 5, batch);
-    for (const char* const suffix : {"-x", "-y"}) {
+    for (const char* const suffix : {"-x", "-y", "-z"}) {
       start(name + suffix);
       now += kPlantHour;
       send(CancelLot{name + suffix, "filler"});
@@ -182,7 +182,7 @@ class RandomLine {
     if (step == 4 || value == truth.value) return;
     if (line_.correct(lot.id, "20", fmt::format("thickness@{}=10,{}", wafer.slot, value).c_str()) !=
         "ok")
-      fault_ = "a correction is refused";
+      fault_ = line_.last.refused.value_or(Error()).text + ": " + lot.id + " is not corrected";
     truth.value = value;
     const Lot holder = line_.lot(
         scheduling::locate_lot(line_.book(), line_.archive.get(), name_of(wafer)).value().lot);
@@ -203,7 +203,9 @@ class RandomLine {
     for (const std::string batch : {"R-0", "R-1", "R-2"}) {
       for (const auto& wafer : line_.trace(batch).wafers) found.insert(wafer.wafer + " " + batch);
     }
-    return expected == found ? "" : fmt::format("expected {}, found {}", expected, found);
+    std::vector<std::string> differences;
+    std::ranges::set_symmetric_difference(expected, found, std::back_inserter(differences));
+    return differences.empty() ? "" : fmt::format("missing or surplus: {}", differences);
   }
 
   Line line_;
@@ -221,8 +223,10 @@ class TestLotRecords : public QObject {
   Q_OBJECT
  private slots:
   void corrections_followEveryWafer() {
-    for (unsigned seed = 1; seed <= 25; ++seed)
-      QCOMPARE(fmt::format("{}{}", seed, RandomLine(seed).play()), std::to_string(seed));
+    for (unsigned seed = 71; seed <= 95; ++seed) {
+      const std::string fault = RandomLine(seed).play();
+      QVERIFY2(fault.empty(), fmt::format("seed {}: {}", seed, fault).c_str());
+    }
   }
 
   void correction_keepsTheOldEntry_andNeverReleases() {

@@ -53,10 +53,15 @@ class RecordLine {
   }
   /// Applies a command as a client would, with its basis.
   std::string send(const dispatch::Command& command) {
-    const auto basis = basis_of(command);
-    if (!basis) return std::string(basis.error().cause);
-    if (!basis->basis.empty()) apply(dispatch::LoadRecords{basis->basis});
-    return apply(command);
+    std::string outcome = "record-not-loaded";
+    // A lot can be archived between the query and the command.
+    for (int attempt = 0; attempt < 2 && outcome == "record-not-loaded"; ++attempt) {
+      const auto basis = basis_of(command);
+      if (!basis) return std::string(basis.error().cause);
+      if (!basis->basis.empty()) apply(dispatch::LoadRecords{basis->basis});
+      outcome = apply(command);
+    }
+    return outcome;
   }
   void update_index() const {
     while (archive->update_index().value()) continue;

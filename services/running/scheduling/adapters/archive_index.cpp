@@ -128,6 +128,13 @@ class ArchiveIndex::Batch {
       remove_key_.bind(kUnshippedKey).bind(to_column(amended->lot.serial)).step();
       remove_key_.reset();
       add_entries(amended->lot);
+      // A correction also amends the lots that have received the step's wafers. Their summaries
+      // lack the corrected job.
+      const auto& notes = amended->lot.notes;
+      const bool is_shipment =
+          std::ranges::count(notes, dispatch::NoteKind::kShipment, &dispatch::LotNote::kind) > 0;
+      if (!amended->lot.genealogy.merges.empty() && !is_shipment)
+        summary_of(amended->lot.serial).match_everything();
     } else {
       has_purge_ = true;
     }

@@ -102,7 +102,11 @@ class RelativeSearch {
       if (!lot && lot.error().cause == catalog::cause::kLotUnknown) continue;  // It was purged.
       const auto history = lot ? full_history(archive_, *lot) : std::unexpected(lot.error());
       if (!history) return std::unexpected(history.error());
+      const std::size_t known = basis_.relatives.size();
       visit(*lot, *history);
+      if (basis_.relatives.size() == known)
+        unrelated_.emplace_back(without_history(*lot, *history));
+      add_receivers();
     }
     return {};
   }
@@ -129,14 +133,29 @@ class RelativeSearch {
       if (has_record) add(split.parent);
     }
     if (has_record && !is_inherited) basis_.original_lot = lot.id;
-    const bool has_received = std::ranges::any_of(lot.genealogy.merges, [this](const auto& merge) {
-      return std::ranges::count(basis_.relatives, merge.source, &RecordBasis::Relative::lot) > 0;
-    });
-    if (!has_record && !has_received) return;
+    if (!has_record) return;
+    add_relative(without_history(lot, history), true);
+    if (lists_steps_) basis_.relatives.back().steps = list_step_times(history);
+  }
+
+  void add_relative(Lot lot, bool has_record) {
     add(lot.into);
     basis_.relatives.push_back({lot.id, has_record});
-    if (has_record && lists_steps_) basis_.relatives.back().steps = list_step_times(history);
-    if (book_.lot(lot.id) == nullptr) basis_.closed_lots.push_back(without_history(lot, history));
+    if (book_.lot(lot.id) == nullptr) basis_.closed_lots.push_back(std::move(lot));
+  }
+
+  /// Adds the lots that have wafers from a relative. A lot may be read before its source.
+  void add_receivers() {
+    const auto has_received = [this](const Lot& lot) {
+      return std::ranges::any_of(lot.genealogy.merges, [this](const auto& merge) {
+        return std::ranges::count(basis_.relatives, merge.source, &RecordBasis::Relative::lot) > 0;
+      });
+    };
+    for (auto lot = std::ranges::find_if(unrelated_, has_received); lot != unrelated_.end();
+         lot = std::ranges::find_if(unrelated_, has_received)) {
+      add_relative(std::move(*lot), false);
+      unrelated_.erase(lot);
+    }
   }
 
   const dispatch::Book& book_;
@@ -144,6 +163,7 @@ class RelativeSearch {
   RecordBasis& basis_;
   bool lists_steps_;
   std::vector<std::string> pending_;
+  std::vector<Lot> unrelated_;
 };
 
 }  // namespace
