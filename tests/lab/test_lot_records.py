@@ -49,6 +49,10 @@ def run_line(plant):
     lots("correct L7 --op 10 --value film@1=95.9 --material Resist=R-17 --reason typo")
     plant.start_services(["sensors"], SITES)
     wait_for_values(plant, [95.9, 101])
+    Path(plant.path("scan.csv")).write_text(RESULTS.replace("99.5", "95.9").replace("101", "102"))
+    lots("correct L7 --op 10 --reason rescan --column film=THK --values", plant.path("scan.csv"))
+    wait_for_values(plant, [95.9, 102])
+    check("98.95" in plant.do("history", "lot", "L7"), "the step's mean is not that of the corrected values")
 
     lots("trace --material r-17 --hold")
     check(plant.query("lots", "show", "L7")["state"] == "held", "the recall has not held the finished lot")

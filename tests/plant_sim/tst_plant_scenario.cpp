@@ -67,7 +67,7 @@ class PlantScenarioTest : public QObject {
     // The event `release` sends this command if the scenario has `start-options`.
     std::set<std::string> generated = {services::scheduling::kStartCommand};
     for (std::uint64_t seed = 1; seed <= 50; ++seed) {
-      for (const Event& event : generate_scenario(kFirstOneHostSeed + seed).events)
+      for (const Event& event : generate_scenario(kFirstRecordSeed + (2 * seed)).events)
         generated.insert(event.name);
     }
     // The scheduling service's error message for an unknown command lists all valid commands.

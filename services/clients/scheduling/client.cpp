@@ -11,7 +11,7 @@
 #include "services/clients/operators/roles.h"
 #include "services/clients/operators/service_call.h"
 #include "services/clients/scheduling/api.h"
-#include "services/clients/scheduling/records.h"
+#include "services/clients/scheduling/records/api.h"
 #include "services/clients/scheduling/trace/api.h"
 #include "services/plant_book/state/book_codec.h"
 #include "services/plant_book/types/limits.h"

@@ -5,6 +5,7 @@
 
 #include "platform/base/instrument.h"
 #include "platform/base/text.h"
+#include "platform/base/time_text.h"
 #include "services/plant_book/rules/lots.h"
 #include "services/plant_book/rules/records.h"
 #include "services/plant_book/rules/track_in_checks.h"
@@ -48,12 +49,25 @@ std::unexpected<Error> already_shipped(const Book& book, const Lot& lot, const S
                  format_book_time(book, shipment.at_ms));
 }
 
+std::string describe_recipient(const Shipment& shipment) {
+  return "to " + shipment.recipient +
+         (shipment.reference.empty() ? "" : ", reference " + shipment.reference);
+}
+
 Result<void> check_shipment(const Book& book, const Lot& lot, const ShipLot& ship) {
   if (lot.state != LotState::kFinished) {
     return refused(cause::kLotNotFinished, "lot {} is {}; only a finished lot can be shipped",
                    lot.id, to_string(lot.state));
   }
-  if (lot.facts.shipment) return already_shipped(book, lot, *lot.facts.shipment);
+  if (lot.facts.shipment && ship.correction.empty())
+    return already_shipped(book, lot, *lot.facts.shipment);
+  if (!ship.correction.empty()) {
+    if (!lot.facts.shipment)
+      return invalid(cause::kInvalidArgument, "lot {} has no shipment to correct", lot.id);
+    if (!book.origin.may_waive)
+      return refused(cause::kRoleRequired, "correcting a shipment needs the role engineer");
+    if (auto valid = check_reason(book, ship.correction); !valid) return valid;
+  }
   if (lot.wafers.empty())
     return refused(cause::kLotClosed, "all wafers of lot {} were scrapped", lot.id);
   if (is_held_after_finish(lot) && !COHORT_MUTANT("held_lot_ships")) {
@@ -61,9 +75,9 @@ Result<void> check_shipment(const Book& book, const Lot& lot, const ShipLot& shi
                    lot.id, hold_text(lot));
   }
   const PlantTime at_ms = ship.at_ms.value_or(book.now_ms);
-  if (at_ms >= lot.finished_ms && at_ms <= book.now_ms) return {};
+  if (at_ms >= out_time(lot) && at_ms <= book.now_ms) return {};
   return invalid(cause::kTimeInvalid, "the time must be between the lot's finish, at {}, and now",
-                 format_book_time(book, lot.finished_ms));
+                 format_book_time(book, out_time(lot)));
 }
 
 }  // namespace
@@ -147,14 +161,27 @@ Result<void> carry_out(Change& change, const ShipLot& given) {
   }
   return amend_lot(change, ship.lot, [&](Lot& lot) -> Result<void> {
     if (auto valid = check_shipment(book, lot, ship); !valid) return valid;
+    const std::optional<Shipment> old = lot.facts.shipment;
     const PlantTime at_ms = ship.at_ms.value_or(book.now_ms);
+    Shipment shipment =
+        old.value_or(Shipment{.recipient = {}, .reference = {}, .user = book.origin.user});
+    if (!old || ship.at_ms) shipment.at_ms = at_ms, shipment.utc_ms = to_utc_ms(book, at_ms);
+    shipment.recipient = ship.recipient;
+    shipment.reference = ship.reference;
+    if (old) {
+      add_note(book, lot, NoteKind::kAmendment,
+               {fmt::format("shipment {} at {} (was {} at {})", describe_recipient(shipment),
+                            format_plant_time(shipment.at_ms, true), describe_recipient(*old),
+                            format_plant_time(old->at_ms, true)),
+                ship.correction});
+    } else {
+      add_note(
+          book, lot, NoteKind::kShipment,
+          {fmt::format("{} {} {}", lot.wafers.size(), lot.wafers.size() == 1 ? "wafer" : "wafers",
+                       describe_recipient(shipment))});
+    }
     lot.facts.awaits_shipment = false;
-    lot.facts.shipment = {at_ms, to_utc_ms(book, at_ms), ship.recipient, ship.reference,
-                          book.origin.user};
-    add_note(book, lot, NoteKind::kShipment,
-             {fmt::format("{} {} to {}{}{}", lot.wafers.size(),
-                          lot.wafers.size() == 1 ? "wafer" : "wafers", ship.recipient,
-                          ship.reference.empty() ? "" : ", reference ", ship.reference)});
+    lot.facts.shipment = std::move(shipment);
     return {};
   });
 }

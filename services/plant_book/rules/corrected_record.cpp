@@ -49,8 +49,10 @@ Result<WaferValues*> find_measured_wafer(QuantityValues& quantity, const ValueIt
         quantity.wafers, [&](const WaferValues& each) { return slot_of(each) > wafer.slot; });
     return &*quantity.wafers.insert(place, {wafer, {}});
   }
-  return invalid(cause::kValuesInvalid, "the lot had no wafer in slot '{}'",
-                 cut_text(item.slot, limits::kNameBytes));
+  return invalid(
+      cause::kValuesInvalid,
+      "the lot had no wafer in slot '{}' at this step; for a merged wafer, correct its earlier lot",
+      cut_text(item.slot, limits::kNameBytes));
 }
 
 Result<void> correct_wafer(QuantityValues& quantity, const ValueItem& item,

@@ -42,14 +42,15 @@ std::uint16_t find_route_step(const stations::Route& route, std::uint16_t step,
 class Correction {
  public:
   Correction(Change& change, const RecordBasis& basis, CorrectedRecord corrected,
-             std::string reason)
+             const CorrectStep& given)
       : change_(change),
         book_(change.book),
         basis_(basis),
         old_(basis.record),
         corrected_(std::move(corrected)),
         new_(corrected_.record),
-        reason_(std::move(reason)),
+        reason_(given.reason),
+        source_(given.source),
         step_(name_recorded_step(old_.step, old_.details.operation)) {}
 
   /// Returns true if the sensor history has a run that is now wrong.
@@ -107,7 +108,7 @@ class Correction {
   }
 
   void apply_to(Lot& lot, const Relative& relative) {
-    if (relative.has_record) add_amendment(lot);
+    if (relative.has_record) add_amendment(lot, relative);
     if (!is_over(lot.state)) update_active_lot(lot, relative);
     if (!has_processed_wafers(lot, relative) || COHORT_MUTANT("correction_not_judged")) return;
     hold(lot, HoldKind::kOutOfSpec, judge_values());
@@ -115,19 +116,30 @@ class Correction {
     if (!is_ordered(lot.state)) apply_pending_holds(change_, lot);
   }
 
+  std::string describe() const {
+    return fmt::format("{}: {}", step_, fmt::join(corrected_.changes, "; "));
+  }
   std::string notice() const { return fmt::format("{}", fmt::join(notices_, "; ")); }
 
  private:
-  void add_amendment(Lot& lot) {
-    add_note(book_, lot, NoteKind::kAmendment,
-             {fmt::format("{}: {}", step_, fmt::join(corrected_.changes, "; ")), reason_, 0,
-              new_.station});
+  void add_amendment(Lot& lot, const Relative& relative) {
+    add_note(book_, lot, NoteKind::kAmendment, {describe(), reason_, 0, new_.station});
     LotNote& note = lot.notes.back();
     note.details.operation = old_.details.operation;
     note.details.recipe = old_.details.recipe;
     note.amended = {new_};
     note.amended_position = basis_.position;
     lot.facts.has_amendments = true;
+    if (!source_.empty()) add_note(book_, lot, NoteKind::kComment, {"values read from " + source_});
+    const bool is_last =
+        !relative.steps.empty() && relative.steps.back().position == basis_.position;
+    if (is_last && lot.facts.tracked_out_ms == old_.completed_ms) {
+      lot.facts.tracked_out_ms = std::max(new_.completed_ms, lot.released_ms);
+      lot.facts.closed_utc_ms = to_utc_ms(book_, out_time(lot));
+    }
+    if (new_.started_ms < std::min(lot.released_ms, old_.started_ms))
+      change_.applied.warning =
+          fmt::format("the step now begins before lot {} was started", lot.id);
     if (lot.id != basis_.relatives.front().lot)
       notices_.push_back(fmt::format("lot {} shares the step, and is corrected too", lot.id));
   }
@@ -292,6 +304,7 @@ class Correction {
   CorrectedRecord corrected_;
   StepRecord& new_;
   std::string reason_;
+  std::string source_;
   std::string step_;
   std::vector<std::string> notices_;
 };
@@ -335,13 +348,16 @@ Result<std::vector<Wafer>> check_relatives(const Book& book, const RecordBasis& 
 Result<void> carry_out(Change& change, const CorrectStep& given) {
   Book& book = change.book;
   if (auto valid = check_reason(book, given.reason); !valid) return valid;
+  if (!given.source.empty()) {
+    if (auto valid = check_reason(book, given.source); !valid) return valid;
+  }
   const Result<RecordBasis> basis = find_basis(book, given.lot);
   if (!basis) return std::unexpected(basis.error());
   const auto wafers = check_relatives(book, *basis, given.lot);
   if (!wafers) return std::unexpected(wafers.error());
   auto corrected = correct_record(book, basis->record, *wafers, given);
   if (!corrected) return std::unexpected(corrected.error());
-  Correction correction(change, *basis, std::move(*corrected), given.reason);
+  Correction correction(change, *basis, std::move(*corrected), given);
   for (const Relative& relative : basis->relatives) {
     if (auto valid = correction.check_order(relative); !valid) return valid;
   }
@@ -359,6 +375,7 @@ Result<void> carry_out(Change& change, const CorrectStep& given) {
   }
   change.has_amended_records = true;
   change.applied.notice = correction.notice();
+  change.applied.corrected = correction.describe();
   return {};
 }
 

@@ -299,6 +299,8 @@ void import_row(Change& change, const CheckedRow& checked) {
   lot.facts.is_imported = book.rules().has(feature::kLotRecords);
   lot.due_ms = checked.due_ms.value_or(lot.due_ms);
   place_imported_wafers(book, lot, row);
+  if (lot.facts.is_imported)
+    lot.facts.started_wafers = static_cast<std::uint8_t>(lot.wafers.size());
   std::string note = "imported at " + step_name(route, lot.step);
   if (!row.box.empty()) note += " in box " + row.box;
   if (lot.step > 1) note += "; the earlier steps are not recorded here";

@@ -295,6 +295,19 @@ void end_lot(Book& book, Lot& lot, LotEvent event, const std::string& reason) {
   retire(book, std::string(lot.id));
 }
 
+namespace {
+
+/// Returns the end of the lot's last step. A step that a user has skipped counts as one.
+PlantTime last_run_end(const Lot& lot) {
+  const auto last = std::ranges::find_if(
+      lot.history.rbegin(), lot.history.rend(),
+      [](const StepRecord& step) { return !step.is_skipped() || !step.details.user.empty(); });
+  return last == lot.history.rend() ? lot.finished_ms
+                                    : std::max(last->completed_ms, lot.released_ms);
+}
+
+}  // namespace
+
 void retire(Book& book, const std::string& id) {
   if (!is_over(book.active.at(id).state)) return;
   leave_ports(book, book.active.at(id));
@@ -306,7 +319,12 @@ void retire(Book& book, const std::string& id) {
   node.mapped().past_holds = {};
   if (book.rules().has(feature::kLotRecords)) {
     Lot& lot = node.mapped();
-    lot.facts.closed_utc_ms = to_utc_ms(book, lot.finished_ms);
+    const bool was_released = std::ranges::any_of(lot.notes, [&](const LotNote& note) {
+      return note.at_ms == book.now_ms && note.hold != 0 && note.kind != NoteKind::kHold;
+    });
+    if (lot.state == LotState::kFinished && book.model.has_manual_transport && !was_released)
+      lot.facts.tracked_out_ms = last_run_end(lot);
+    lot.facts.closed_utc_ms = to_utc_ms(book, out_time(lot));
     lot.facts.closed_wafers = static_cast<std::uint8_t>(lot.wafers.size());
     lot.facts.awaits_shipment =
         lot.state == LotState::kFinished && book.rules().has(strict::kShipments);

@@ -331,6 +331,7 @@ struct Applied {
   std::vector<ArchiveEntry> archived;  ///< that have left the book for the archives
   std::vector<ManualRun> manual_runs;  ///< Steps that were tracked out, or whose record was voided.
   std::int64_t scrapped_wafers = 0;    ///< Zero without feature::kLotRecords.
+  std::string corrected;               ///< The new and the old entries of a correction.
   std::uint32_t planned = 0;           ///< lots added to the plan
   bool repeated = false;               ///< the order was over already; no change
   /// The command was refused; what the time alone led to has happened all the same.

@@ -9,7 +9,8 @@ void fields(auto& io, Of<Shipment> auto& x) {
   io(x.at_ms, x.utc_ms, x.recipient, x.reference, x.user);
 }
 void fields(auto& io, Of<LotFacts> auto& x) {
-  io(at_most(limits::kMaxAttributes, x.attributes), x.started_utc_ms, x.closed_utc_ms);
+  io(at_most(limits::kMaxAttributes, x.attributes), x.started_utc_ms, x.closed_utc_ms,
+     x.tracked_out_ms);
   io(x.started_wafers, x.closed_wafers, x.is_imported, x.awaits_shipment, x.has_amendments,
      x.shipment);
 }

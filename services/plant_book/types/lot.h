@@ -350,7 +350,9 @@ struct Shipment {
 struct LotFacts {
   std::map<std::string, std::string> attributes;
   std::int64_t started_utc_ms = 0;  ///< Unix time; zero if unknown.
-  std::int64_t closed_utc_ms = 0;
+  std::int64_t closed_utc_ms = 0;   ///< The date of out_time().
+  /// Set if the lot finished with the track-out of its last step, which can be entered late.
+  std::optional<PlantTime> tracked_out_ms;
   std::uint8_t started_wafers = 0;  ///< Zero if unknown.
   std::uint8_t closed_wafers = 0;   ///< Includes those that were scrapped after the finish.
   bool is_imported = false;
@@ -407,6 +409,11 @@ struct Lot {
   LotFacts facts = {};
   bool operator==(const Lot&) const = default;
 };
+
+/// Returns when a closed lot really left the WIP. `finished_ms` is when the book learned of it.
+inline PlantTime out_time(const Lot& lot) {
+  return lot.facts.tracked_out_ms.value_or(lot.finished_ms);
+}
 
 /// Returns true if the lot has finished, and a hold prevents its shipment.
 inline bool is_held_after_finish(const Lot& lot) {

@@ -30,13 +30,14 @@ struct CorrectStep {
   std::optional<PlantTime> started_ms = std::nullopt;
   std::optional<PlantTime> ended_ms = std::nullopt;
   std::string reason = {};
+  std::string source = {};  ///< As in TrackOut.
 
   static constexpr const char* kCommand = "correct";
   static void fields(auto& io, auto& x) {
-    io("lot", x.lot), io("operation", x.operation), io("step", x.step), io("pass", x.pass);
+    io("lot", x.lot), io("op", x.operation), io("step", x.step), io("pass", x.pass);
     io("values", x.values), io("materials", x.materials), io("mask", x.mask);
     io("station", x.station), io("started_ms", x.started_ms), io("ended_ms", x.ended_ms);
-    io("reason", x.reason);
+    io("reason", x.reason), io("source", x.source);
   }
 };
 
@@ -45,11 +46,12 @@ struct ShipLot {
   std::string recipient;
   std::string reference = {};
   std::optional<PlantTime> at_ms = std::nullopt;  ///< Unset for now.
+  std::string correction = {};                    ///< The reason for replacing a recorded shipment.
 
   static constexpr const char* kCommand = "ship";
   static void fields(auto& io, auto& x) {
     io("lot", x.lot), io("recipient", x.recipient), io("reference", x.reference);
-    io("at_ms", x.at_ms);
+    io("at_ms", x.at_ms), io("correction", x.correction);
   }
 };
 

@@ -87,8 +87,8 @@ cohort_add_library(cli LAYER services_cli COLD
     sites/clock_command.cpp sites/disk_command.cpp sites/drain_command.cpp sites/log_commands.cpp sites/plant_commands.cpp
     sites/service_commands.cpp sites/site_commands.cpp sites/tool_commands.cpp sites/transaction_commands.cpp
     users/approve_command.cpp users/approve_command.h users/audit_commands.cpp users/audit_rows.cpp users/audit_rows.h
-    users/people_commands.cpp records/lot_record_commands.cpp records/lot_record_commands.h records/values_option.cpp
-    records/values_option.h sheet_output.cpp sheet_output.h
+    users/people_commands.cpp lots/lot_record_commands.cpp lots/lot_record_commands.h derived/values_option.cpp
+    derived/values_option.h sheet_output.cpp sheet_output.h
   DEPS cli_logs cli_models client_adapters tools aggregate lot_lineage services_protocols operators_service dispatch secs stations
     stations_config integration integration_adapters sensors_config gateways_config postgres_archive record retention_client playback
     shift planning charts_client commands wip_sheet traveler lot_reports

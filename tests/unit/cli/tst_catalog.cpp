@@ -177,15 +177,17 @@ class TstCatalog : public QObject {
       Arguments arguments;
       for (const Field& field : command.fields)
         arguments[std::string(field.name)] = sample_value(field);
-      arguments.erase("due");
-      const Field* const time = command.field_of_type(FieldType::kEventTime);
-      if (time != nullptr) arguments.erase(std::string(time->name));
+      const auto is_time = [](const Field& field) {
+        return field.type == FieldType::kEventTime || field.type == FieldType::kDate;
+      };
+      std::erase_if(arguments,
+                    [&](const auto& entry) { return is_time(*command.field(entry.first)); });
       if (arguments.empty()) continue;
       const auto book_command = services::commands::to_book_command(command, arguments);
       QVERIFY2(book_command.has_value(), std::string(command.name).c_str());
       const wire::Message message = services::scheduling::message_of(*book_command);
       for (const Field& field : command.fields) {
-        if (&field == time) continue;
+        if (is_time(field)) continue;
         const std::string where = std::string(command.name) + " " + std::string(field.name);
         QVERIFY2(message.has(field.name) || not_in_book.contains(field.name), where.c_str());
       }

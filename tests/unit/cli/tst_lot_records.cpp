@@ -314,6 +314,42 @@ class TestLotRecords : public QObject {
              "1 3 2");
   }
 
+  void lotFromPaper_finishesAtItsLastStep_andItsShipmentCanBeCorrected() {
+    Line line;
+    line.now = 100 * kPlantHour;
+    line.send(ReleaseLots{.product = "P",
+                          .count = 1,
+                          .lot = "L",
+                          .options = {.step = 5},
+                          .at_ms = kPlantHour,
+                          .reason = "paper"});
+    line.send(TrackIn{.lot = "L",
+                      .station = "LITHO",
+                      .steps = "5",
+                      .mask = "gate",
+                      .at_ms = 2 * kPlantHour,
+                      .reason = "paper"});
+    line.send(TrackOut{.lot = "L", .step = 5, .at_ms = 3 * kPlantHour, .reason = "paper"});
+    QCOMPARE(line.report().message("total").real("mean_cycle_time_hours"), 2.0);
+    QCOMPARE(
+        line.send(CorrectStep{.lot = "L", .step = 5, .ended_ms = 4 * kPlantHour, .reason = "typo"}),
+        "ok");
+    QCOMPARE(line.report().message("total").real("mean_cycle_time_hours"), 3.0);
+    QCOMPARE(line.send(ShipLot{"L", "ACME", "PO-1", 5 * kPlantHour}), "ok");
+    QCOMPARE(line.send(ShipLot{"L", "ACME", "PO-2", {}, "typo"}), "ok");
+    QVERIFY(line.exported(cli::RecordTable::kLots)
+                .contains("2027-01-01 05:00:00,1798779600000,ACME,PO-2"));
+    QCOMPARE(line.report().message("total").integer("shipments"), 1);
+  }
+
+  void importedLot_isNoStart() {
+    Line line;
+    line.send(ImportLots{{{.lot = "L", .product = "P", .step = 1, .wafer_slots = {1, 4}}}});
+    const wire::Message total = line.report().message("total");
+    QCOMPARE(total.integer("starts"), 0);
+    QCOMPARE(total.integer("wafers_imported"), 2);
+  }
+
   void olderEdition_countsFinishedLotsAsShipped() {
     stations::PlantModel model = test::record_model();
     model.edition = kNoEdition;

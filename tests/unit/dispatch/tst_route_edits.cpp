@@ -95,7 +95,7 @@ class TstRouteEdits : public QObject {
   void lotThatStartsInsideAZone_getsItsLimit() {
     ManualLine line(strict_model());
     line.start("L", 2);
-    QVERIFY(line.last.warning.contains("counts from now"));
+    QVERIFY(line.last.warning.contains("counts from the lot's start"));
     line.advance_to(3 * kPlantHour);
     QCOMPARE(line.holds("L"), "queue-time ");
   }

@@ -406,6 +406,18 @@ void add_manual_jobs(std::vector<Row>& rows) {
   add(AbortStep{"A1", 1, 0, true, "wrong box"}, {"state: processing -> waiting"});
   book.apply(track_in, 0);
   add(TrackOut{"A1", 1}, {"step: 1 -> 2"});
+  const CorrectStep fix{.lot = "A1", .step = 1, .station = "WET-2", .reason = "typo"};
+  book.apply(
+      LoadRecords{scheduling::read_basis(book.book(), nullptr, scheduling::message_of(fix))->basis},
+      0);
+  add(fix, {"corrected: - -> op 10: tool WET-2 (was WET-1)"});
+  add(SetAttributes{"A1", "customer=ACME"}, {"attribute customer: - -> ACME"});
+  add(BlockMaterial{"R-1", "gel"}, {"blocked: - -> gel"});
+  add(UnblockMaterial{"R-1", "tested"}, {"blocked: gel -> -"});
+  add(SetMaterialExpiry{"R-1", kHour}, {"expires: *"});
+  book.apply(ReleaseLots{"P", 1, "A2", Priority::kNormal, {.step = 5}}, 0);
+  book.apply(SkipStep{"A2", 5, "not needed"}, 0);
+  add(ShipLot{"A2", "ACME"}, {"shipped to: - -> ACME"});
   add(UndoTrackOut{"A1", 1, "too early"}, {"step: 2 -> 1", "state: waiting -> held"});
   book.apply(NoteDataLoss{1, true}, 0);
   add(ResumePlant{"", "model checked"}, {"paused: yes -> no"});
@@ -668,4 +680,5 @@ class TstRecordedCommands : public QObject {
 };
 
 QTEST_GUILESS_MAIN(TstRecordedCommands)
+#include "services/running/scheduling/queries/command_basis.h"
 #include "tst_recorded_commands.moc"

@@ -472,7 +472,7 @@ class TstTrace : public QObject {
     QVERIFY(is_refused({{.station = "TRK1", .from = kPlantStart, .to = kPlantStart}}));
     for (const char* cursor : {"1", "1-", "-1", "1-2x"}) QVERIFY(is_refused({{"AR-1"}, cursor}));
     QVERIFY(!is_refused({{"AR-1"}, "18446744073709551615-0"}));
-    for (const TraceFilter& typo : {TraceFilter{"AR1"}, {"", "TRK"}, {"", "", "coat"}}) {
+    for (const TraceFilter& typo : {TraceFilter{"AR9"}, {"", "TRK"}, {"", "", "coat"}}) {
       QVERIFY(plant.trace(typo).empty());
       QVERIFY(plant.warnings == Kinds{"name-unknown"});
     }

@@ -75,6 +75,7 @@ struct Trace {
     std::string area;
     std::int64_t jobs = 0;  ///< Number of matching jobs.
     Job first_job;
+    std::string recipient = {};  ///< Set if the shipment is recorded.
 
     bool can_be_held() const { return status == kWip || status == kFinished; }
     static void fields(auto& io, auto& x) {
@@ -82,6 +83,7 @@ struct Trace {
       io("slot", x.slot), io("state", x.state), io("step", x.step), io.unless_default("out", x.out);
       io.unless_default("operation", x.operation), io.unless_default("carrier", x.carrier);
       io.unless_default("area", x.area), io("jobs", x.jobs), io("first_job", x.first_job);
+      io.unless_default("recipient", x.recipient);
     }
   };
   /// A reason why the list may be incomplete or inexact.

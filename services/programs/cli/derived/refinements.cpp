@@ -8,9 +8,9 @@
 #include "services/programs/cli/derived/derived_commands.h"
 #include "services/programs/cli/derived/side_query.h"
 #include "services/programs/cli/derived/tracking.h"
+#include "services/programs/cli/derived/values_option.h"
+#include "services/programs/cli/lots/lot_record_commands.h"
 #include "services/programs/cli/lots/scheduling_calls.h"
-#include "services/programs/cli/records/lot_record_commands.h"
-#include "services/programs/cli/records/values_option.h"
 #include "services/programs/cli/simulate/what_if.h"
 #include "stations/manual_request.h"
 #include "stations/secs/sml.h"
@@ -56,8 +56,28 @@ task::Task<Exit> run_with_notice(Context context, const catalog::Command* comman
   const auto* const reply = std::get_if<client::Message>(&outcome);
   if (reply == nullptr) co_return std::get<Exit>(outcome);
   context.line(harmless(done));
+  if (reply->has("corrected"))
+    context.line(harmless(calendar().with_dates(reply->text("corrected"))));
   if (reply->has("notice")) context.line(harmless(calendar().with_dates(reply->text("notice"))));
   co_return Exit::kOk;
+}
+
+task::Task<Exit> ship_lot(Context context, const catalog::Command* command, Arguments arguments) {
+  const Exit exit = co_await run_command(context, command, arguments);
+  if (exit != Exit::kOk || context.json || context.dry_run) co_return exit;
+  context.line("");
+  // The shipment is recorded even if its certificate cannot be read now.
+  if (co_await print_certificate(context, catalog::text_of(arguments, "lot")) != Exit::kOk)
+    context.printer->problem(
+        "the lot is shipped; for its certificate, run cohort lots certificate");
+  co_return exit;
+}
+
+task::Task<Exit> correct_step(Context context, const catalog::Command* command,
+                              Arguments arguments) {
+  if (const auto read = co_await read_values_option(context, command, &arguments); !read)
+    co_return failed_at(context, scheduling::kGroup, read.error(), false);
+  co_return co_await run_with_notice(context, command, std::move(arguments));
 }
 
 /// Merges the lots and reports the wafers that changed slots.
@@ -159,7 +179,7 @@ constexpr Refinement kRefinements[] = {
     {.command = "lots merge", .run = merge_lots},
     {.command = "lots track-in", .run = run_track_in},
     {.command = "lots track-out", .run = run_step_report, .add_options = add_values_options},
-    {.command = "lots correct", .run = run_with_notice},
+    {.command = "lots correct", .run = correct_step, .add_options = add_values_options},
     {.command = "lots ship", .run = ship_lot},
     {.command = "lots abort", .run = run_step_report},
     {.command = "lots undo-track-out", .run = run_step_report},

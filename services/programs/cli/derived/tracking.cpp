@@ -8,9 +8,9 @@
 #include "services/catalog/scanned_id.h"
 #include "services/clients/scheduling/trace/api.h"
 #include "services/programs/cli/derived/side_query.h"
+#include "services/programs/cli/derived/values_option.h"
 #include "services/programs/cli/lots/next_step.h"
 #include "services/programs/cli/lots/scheduling_calls.h"
-#include "services/programs/cli/records/values_option.h"
 
 namespace cohort::cli {
 namespace {
@@ -97,7 +97,7 @@ task::Task<Exit> run_track_in(Context context, const catalog::Command* command,
 task::Task<Exit> run_step_report(Context context, const catalog::Command* command,
                                  Arguments arguments) {
   const std::vector<std::string> lots = co_await resolve_boxes(context, &arguments);
-  if (const auto read = co_await read_values_option(context, &arguments); !read)
+  if (const auto read = co_await read_values_option(context, command, &arguments); !read)
     co_return failed_at(context, scheduling::kGroup, read.error(), false);
   const auto outcome = co_await send_command(context, command, arguments);
   const auto* const reply = std::get_if<client::Message>(&outcome);

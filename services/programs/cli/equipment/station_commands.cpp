@@ -10,8 +10,8 @@
 #include "services/programs/cli/equipment/station_lists.h"
 #include "services/programs/cli/equipment/station_messages.h"
 #include "services/programs/cli/equipment/station_queue.h"
+#include "services/programs/cli/lots/lot_record_commands.h"
 #include "services/programs/cli/lots/scheduling_calls.h"
-#include "services/programs/cli/records/lot_record_commands.h"
 
 namespace cohort::cli {
 

@@ -57,19 +57,26 @@ std::vector<std::string> sensors_at(const std::vector<ListedSensor>& all, const 
   return names;
 }
 
-/// Replaces the aggregates of expired readings with the run's stored statistics.
+/// Replaces the aggregates of expired readings with the run's stored statistics. Does the same for
+/// measured values, which are dated by their entry or correction and not by the step.
 task::Task<Result<void>> use_run_statistics(Context context, Review& review) {
   review.summaries.resize(review.readings.sensors.size());
   if (!review.run || context.archive != nullptr) co_return Result<void>{};
   sensors::RunSummaryQuery query;
   query.runs.push_back(*review.run);
   for (std::size_t index = 0; index < review.summaries.size(); ++index) {
-    if (!review.is_expired(index)) continue;
     query.sensor = review.readings.sensors[index].name;
+    const bool is_measured = review.run->measured_to.ns != 0 &&
+                             query.sensor.starts_with(review.run->station + ".measured_");
+    if (!review.is_expired(index) && !is_measured) continue;
     const auto answer = co_await sensors::summarize_runs(store_of(context), query);
     if (!answer) co_return std::unexpected(answer.error());
     const sensors::RunStatistics& overall = answer->summaries.front().overall;
-    if (overall.count == 0) continue;
+    if (overall.count == 0) {
+      for (std::size_t at = 0; is_measured && at < kFunctions.size(); ++at)
+        review.readings.values.at((index * kFunctions.size()) + at) = {};
+      continue;
+    }
     review.summaries[index] = answer->summaries.front();
     std::size_t position = index * kFunctions.size();
     for (const double value :
@@ -115,6 +122,7 @@ task::Task<Result<Review>> review_of(Context context, FoundStay found,
 
 std::string describe_quality(const Review& review, std::size_t sensor) {
   if (const auto& summary = review.summaries[sensor]) {
+    if (!review.is_expired(sensor)) return summary->has_gap ? "incomplete" : "good";
     return summary->has_gap ? "trace expired, incomplete" : "trace expired";
   }
   return status_text(review.readings.values[sensor * kFunctions.size() + 1],

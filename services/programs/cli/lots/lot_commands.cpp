@@ -5,10 +5,10 @@
 #include "services/programs/cli/commands.h"
 #include "services/programs/cli/lots/lot_history.h"
 #include "services/programs/cli/lots/lot_lookup.h"
+#include "services/programs/cli/lots/lot_record_commands.h"
 #include "services/programs/cli/lots/next_step.h"
 #include "services/programs/cli/lots/scheduling_calls.h"
 #include "services/programs/cli/option_rules.h"
-#include "services/programs/cli/records/lot_record_commands.h"
 
 namespace cohort::cli {
 
@@ -32,9 +32,10 @@ void print_lots(const Context& context, const scheduling::Lots& answer, bool is_
       "LOT|PRODUCT|>WAFERS|CARRIER|STATE|STEP|>MOVES|PRIORITY|>DUE|STATION|AREA|>STARTED|>ENDED|"
       "HOLD REASON");
   for (const LotRow& lot : answer.lots) {
-    table.row({lot.lot, lot.product, cell(lot.wafers), cell(lot.carrier), lot.state,
-               next_step_cell(lot), cell(lot.moves.value_or(lot.steps_done)), lot.priority,
-               plant_cell(lot.due_ms), cell(lot.station), lot.area, plant_cell(lot.released_ms),
+    table.row({lot.lot, lot.product, cell(lot.wafers), cell(lot.carrier),
+               lot.shipment ? "shipped" : lot.state, next_step_cell(lot),
+               cell(lot.moves.value_or(lot.steps_done)), lot.priority, plant_cell(lot.due_ms),
+               cell(lot.station), lot.area, plant_cell(lot.released_ms),
                plant_cell(lot.finished_ms), cell(lot.hold_reason)});
   }
   if (!table.empty()) context.printer->table(table);

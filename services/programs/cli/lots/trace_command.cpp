@@ -57,7 +57,8 @@ void print_traced_wafers(const Context& context, const scheduling::Trace& trace)
     if (is_wip) wip_lots.insert(wafer.lot);
     const scheduling::Trace::Job& job = wafer.first_job;
     table.row({wafer.wafer, wafer.lot, cell(wafer.slot), cell(wafer.carrier),
-               is_wip ? wafer.state : wafer.status,
+               is_wip ? wafer.state
+                      : wafer.status + (wafer.recipient.empty() ? "" : " to " + wafer.recipient),
                traced_step_cell(wafer.step, wafer.operation, wafer.out), cell(wafer.jobs),
                traced_step_cell(job.step, job.operation) +
                    (job.outcome == "completed" ? "" : " (" + job.outcome + ")"),

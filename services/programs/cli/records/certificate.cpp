@@ -114,6 +114,21 @@ Sheet::Section note_section(const char* title, dispatch::NoteKind kind,
   return section;
 }
 
+Sheet::Section skip_section(const std::vector<LotRecord>& records) {
+  std::set<std::tuple<std::int64_t, std::string, std::string, std::string>> rows;
+  for (const LotRecord& record : records) {
+    for (const dispatch::StepRecord& step : record.lot.history) {
+      // Sampling and rework loops skip steps without a user.
+      if (step.is_skipped() && !step.details.user.empty())
+        rows.emplace(step.completed_ms, operation_of(step), step.details.user, step.skip_reason);
+    }
+  }
+  Sheet::Section section{"Skipped steps", {"Operation", "By", "Reason"}};
+  for (const auto& [at_ms, operation, user, reason] : rows)
+    section.rows.push_back({{operation, user, reason}, true});
+  return section;
+}
+
 std::string describe_shipment(const dispatch::Lot& lot, const Calendar& calendar) {
   const std::optional<dispatch::Shipment>& shipment = lot.facts.shipment;
   if (!shipment) return "No shipment is recorded.";
@@ -151,18 +166,20 @@ Sheet make_certificate(const std::vector<LotRecord>& records, const Calendar& ca
     return text.substr(0, text.find(' '));
   };
   const Sheet::Section results = result_section(records);
+  const Sheet::Section skips = skip_section(records);
   sheet.figures = {
       {"Product", lot.product},
       {"Wafers", text_of(lot.wafers.size())},
-      {"Started", date(lot.facts.started_utc_ms)},
+      {lot.facts.is_imported ? "Imported" : "Started", date(lot.facts.started_utc_ms)},
       {"Finished", is_finished ? date(lot.facts.closed_utc_ms) : std::string(kNothing)},
-      {"Results not met", text_of(std::ranges::count_if(results.rows, &Sheet::Row::is_open))}};
+      {"Results not met", text_of(std::ranges::count_if(results.rows, &Sheet::Row::is_open))},
+      {"Skipped steps", text_of(skips.rows.size())}};
   if (!lot.facts.attributes.empty()) sheet.sections.push_back({"Attributes", {"Key", "Value"}});
   for (const auto& [key, value] : lot.facts.attributes)
     sheet.sections.back().rows.push_back({{key, value}});
   sheet.sections.insert(
       sheet.sections.end(),
-      {wafer_section(records.front()), results,
+      {wafer_section(records.front()), results, skips,
        note_section("Waivers", dispatch::NoteKind::kWaiver, records, calendar),
        note_section("Corrections", dispatch::NoteKind::kAmendment, records, calendar)});
   for (Sheet::Section& section : sheet.sections) {

@@ -27,7 +27,7 @@ std::size_t first_own_note(const Lot& lot) {
   return 0;
 }
 
-std::string operation_of(const LotNote& note) {
+std::string operation_at(const LotNote& note) {
   if (!note.details.operation.empty()) return note.details.operation;
   return note.details.recipe.empty() ? std::string() : fmt::format("S{}", note.step);
 }
@@ -81,10 +81,11 @@ void add_scraps(const LotRecord& record, std::vector<LotEvent>& events) {
       if (note.kind != NoteKind::kScrap || note.at_ms != scrap.at_ms || note.step != scrap.step)
         continue;
       event.utc_ms = note.details.completed_utc_ms;
-      event.operation = operation_of(note);
+      event.operation = operation_at(note);
       event.user = note.details.user;
     }
-    if (event.operation.empty()) event.operation = "end of route";
+    if (event.operation.empty())
+      event.operation = lot.history.empty() ? "end of route" : operation_of(lot.history.back());
     events.push_back(std::move(event));
   }
   // The last scraps may have followed the finish.
@@ -148,7 +149,7 @@ std::vector<LotEvent> list_events(const LotRecord& record) {
     const LotNote& note = lot.notes[index];
     LotEvent event{.kind = std::string(to_string(note.kind)),
                    .utc_ms = note.details.completed_utc_ms,
-                   .operation = operation_of(note),
+                   .operation = operation_at(note),
                    .user = note.details.user,
                    .text = note.text,
                    .reason = note.reason};
@@ -157,6 +158,7 @@ std::vector<LotEvent> list_events(const LotRecord& record) {
     if (note.kind == NoteKind::kShipment && facts.shipment) {
       event.utc_ms = facts.shipment->utc_ms;
       event.wafers = std::ssize(lot.wafers);
+      event.text = facts.shipment->recipient;
     }
     if ((index >= own || event.held) && note.kind != NoteKind::kScrap)
       events.push_back(std::move(event));
@@ -187,7 +189,7 @@ std::string describe_event(const LotEvent& event, const services::catalog::Calen
 
 std::optional<double> cycle_time_hours(const Lot& lot) {
   if (lot.state != dispatch::LotState::kFinished || lot.facts.is_imported) return std::nullopt;
-  return static_cast<double>(lot.finished_ms - lot.released_ms) / stations::kPlantHour;
+  return static_cast<double>(dispatch::out_time(lot) - lot.released_ms) / stations::kPlantHour;
 }
 
 std::vector<dispatch::QuantityValues> quantities_of(const dispatch::StepRecord& step) {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "services/catalog/calendar.h"
-#include "services/clients/scheduling/records.h"
+#include "services/clients/scheduling/records/api.h"
 
 namespace cohort::cli {
 

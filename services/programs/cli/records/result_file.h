@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "sensors/import/layout.h"
-#include "services/clients/scheduling/replies/api.h"
+#include "services/clients/scheduling/api.h"
 
 namespace cohort::cli {
 

@@ -13,7 +13,7 @@
 #include "services/catalog/causes.h"
 #include "services/clients/authorization/seal.h"
 #include "services/clients/news/api.h"
-#include "services/clients/scheduling/records.h"
+#include "services/clients/scheduling/records/api.h"
 #include "services/clients/station_service/api.h"
 #include "services/plant_book/rules/command_scope.h"
 #include "services/plant_book/types/replicated_texts.h"

@@ -283,6 +283,7 @@ Values values_of(const Book& book, const dispatch::Command& command) {
 wire::Message::List changes_of(const Values& before, const Book& book,
                                const dispatch::Command& command, const wire::Message& answer) {
   Values after = values_of(book, command);
+  after.set("corrected", answer.text("corrected"));
   after.set("new lots", names_text(answer.list("lots")));
   return changed_values(before, after);
 }

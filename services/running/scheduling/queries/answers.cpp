@@ -423,6 +423,7 @@ Message accepted(const dispatch::Applied& applied) {
     wire::FieldWriter(answer).each("lots", "name", applied.released);
   }
   if (!applied.notice.empty()) answer.set("notice", applied.notice);
+  if (!applied.corrected.empty()) answer.set("corrected", applied.corrected);
   if (!applied.warning.empty()) answer.set("warning", applied.warning);
   Message::List may_start;
   for (const dispatch::Order& order : applied.may_start) {

@@ -1,7 +1,7 @@
 /// Reads the archived data that a command needs (docs/protocol/lot-records.md#the-basis).
 #pragma once
 
-#include "services/clients/scheduling/records.h"
+#include "services/clients/scheduling/records/api.h"
 #include "services/plant_book/state/book.h"
 #include "services/running/scheduling/storage/lot_archive.h"
 

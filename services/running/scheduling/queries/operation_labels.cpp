@@ -75,6 +75,7 @@ Result<wire::Message> resolve_names(const dispatch::Book& book, wire::Message ch
     return make_error(Errc::kInvalidArgument, std::move(text), catalog::cause::kStepInvalid);
   };
   const std::string name = change.text("command");
+  if (name == dispatch::CorrectStep::kCommand) return change;  // Its label refers to the history.
   const bool is_start = name == kStartCommand || name == dispatch::ReleaseLots::kCommand;
   const catalog::Command* const command = catalog::find_message(kGroup, name);
   if (!is_start && (command == nullptr || command->field(kOperationField) == nullptr)) {

@@ -155,7 +155,7 @@ class PageWriter {
     };
     date(lot.facts.started_utc_ms, lot.released_ms);
     std::int64_t now_utc_ms = 0;
-    dispatch::is_over(lot.state) ? date(lot.facts.closed_utc_ms, lot.finished_ms)
+    dispatch::is_over(lot.state) ? date(lot.facts.closed_utc_ms, dispatch::out_time(lot))
                                  : date(now_utc_ms, book_.now_ms);
     if (dispatch::is_held_after_finish(lot)) date(now_utc_ms, book_.now_ms);
     if (lot.facts.shipment) date(lot.facts.shipment->utc_ms, lot.facts.shipment->at_ms);

@@ -1,7 +1,7 @@
 /// Answers the query for whole lot records, from the book and the archive.
 #pragma once
 
-#include "services/clients/scheduling/records.h"
+#include "services/clients/scheduling/records/api.h"
 #include "services/plant_book/state/book.h"
 #include "services/running/scheduling/storage/lot_archive.h"
 #include "stations/model/plant_clock.h"

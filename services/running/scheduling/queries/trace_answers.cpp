@@ -11,7 +11,7 @@
 #include <utility>
 
 #include "platform/base/instrument.h"
-#include "services/clients/scheduling/records.h"
+#include "services/clients/scheduling/records/api.h"
 #include "services/plant_book/rules/permits.h"
 #include "services/plant_book/rules/wafers.h"
 #include "services/running/scheduling/queries/job_matcher.h"
@@ -287,6 +287,7 @@ class PageTracer {
       row.status = "scrapped";
     } else if (dispatch::is_over(lot.state)) {
       row.out = lot.state == dispatch::LotState::kFinished;
+      if (lot.facts.shipment) row.recipient = lot.facts.shipment->recipient;
       row.status = lot.facts.awaits_shipment ? Trace::kFinished : row.out ? "shipped" : "cancelled";
     } else {
       row.status = Trace::kWip;

@@ -1,4 +1,4 @@
-#include "services/programs/cli/records/values_option.h"
+#include "services/programs/cli/derived/values_option.h"
 
 #include <fmt/ranges.h>
 
@@ -85,6 +85,33 @@ Result<void> apply_result_file(const Context& context, const std::string& path,
       saved, sensors::format_layout_file(*layout, result_layout_options(), "lots track-out"));
 }
 
+/// Makes the step that a correction names look like the lot's current one, with its slots of then.
+Result<void> plan_recorded_step(scheduling::LotDetail& lot, const Arguments& arguments) {
+  const auto step = std::ranges::find_if(
+      lot.history.rbegin(), lot.history.rend(), [&](const scheduling::StepRow& row) {
+        const std::int64_t pass = row.pass.value_or(0);
+        return !row.is_void && !row.is_skipped() &&
+               catalog::integer_of(arguments, "pass").value_or(pass) == pass &&
+               (arguments.contains("op")
+                    ? row.details.operation == catalog::text_of(arguments, "op")
+                    : row.step == catalog::integer_of(arguments, "step"));
+      });
+  if (step == lot.history.rend() || step->quantities.empty())
+    return make_error(Errc::kRefused,
+                      fmt::format("lot {} has no recorded values for this step", lot.lot));
+  lot.next_step = {.awaits_track_out = true};
+  for (const scheduling::QuantityRow& quantity : step->quantities) {
+    lot.next_step->values.push_back({quantity.name, quantity.unit});
+    for (const scheduling::ValueRow& value : quantity.values) {
+      std::erase_if(lot.wafer_slots, [&](const auto& now) {
+        return now.slot == value.slot || now.wafer == value.wafer;
+      });
+      if (value.slot != 0) lot.wafer_slots.push_back({value.slot, value.wafer});
+    }
+  }
+  return {};
+}
+
 }  // namespace
 
 void add_values_options(CLI::App& command, const std::shared_ptr<Arguments>& arguments) {
@@ -117,13 +144,16 @@ void add_values_options(CLI::App& command, const std::shared_ptr<Arguments>& arg
   for (const sensors::LayoutOption& option : result_layout_options()) add(option);
 }
 
-task::Task<Result<void>> read_values_option(Context context, Arguments* arguments) {
+task::Task<Result<void>> read_values_option(Context context, const catalog::Command* command,
+                                            Arguments* arguments) {
   const std::string path = take_option(*arguments, "values");
   if (path.empty()) co_return Result<void>();
   const scheduling::LotDetail::Question question{catalog::text_of(*arguments, "lot")};
-  const auto lot = co_await scheduling::ask<scheduling::LotDetail>(context.process(), question);
+  auto lot = co_await scheduling::ask<scheduling::LotDetail>(context.process(), question);
   if (!lot) co_return std::unexpected(lot.error());
-  Result<void> done = apply_result_file(context, path, *lot, *arguments);
+  Result<void> done;
+  if (command->name == "lots correct") done = plan_recorded_step(*lot, *arguments);
+  if (done) done = apply_result_file(context, path, *lot, *arguments);
   // A local I/O error must not be mistaken for an unreachable plant.
   if (!done) done.error().code = Errc::kRefused;
   co_return done;

@@ -1,4 +1,4 @@
-#include "services/clients/scheduling/records.h"
+#include "services/clients/scheduling/records/api.h"
 
 #include <iterator>
 #include <utility>

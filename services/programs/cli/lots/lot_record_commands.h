@@ -3,7 +3,6 @@
 
 #include <CLI/CLI.hpp>
 
-#include "services/programs/cli/derived/derived_commands.h"
 #include "services/programs/cli/invocation.h"
 
 namespace cohort::cli {
@@ -13,8 +12,6 @@ void add_lot_record_commands(CLI::App& lots, Invocation& invocation);
 void add_period_options(CLI::App& report, Invocation& invocation,
                         task::Task<Exit> (*run_default)(Context));
 
-/// Sends `lots ship`, and prints the lot's certificate.
-task::Task<Exit> ship_lot(Context context, const services::catalog::Command* command,
-                          Arguments arguments);
+task::Task<Exit> print_certificate(Context context, std::string lot);
 
 }  // namespace cohort::cli

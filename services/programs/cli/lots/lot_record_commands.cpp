@@ -1,4 +1,4 @@
-#include "services/programs/cli/records/lot_record_commands.h"
+#include "services/programs/cli/lots/lot_record_commands.h"
 
 #include <fmt/format.h>
 
@@ -135,10 +135,8 @@ task::Task<Exit> export_lots(Context context, RecordOptions options) {
                        Period::of(options.filter),
                        *keys,
                        calendar()});
-  std::int64_t lots = 0;
   auto reading = read_lot_records(context, options, [&](const LotRecord& record) {
     exporter.add(record);
-    ++lots;
     return Result<void>();
   });
   const auto gaps = co_await reading;
@@ -148,11 +146,9 @@ task::Task<Exit> export_lots(Context context, RecordOptions options) {
     co_return failed(context, allowed.error(), false);
   if (auto saved = file->commit(); !saved)
     co_return failed(context, {Errc::kRefused, saved.error().text}, false);
-  context.line(
-      context.json
-          ? wire::Message().set("file", options.file).set("rows", rows).set("lots", lots).to_json()
-          : harmless(fmt::format("{} of {} written to {}", count_text(rows, "row", "rows"),
-                                 count_text(lots, "lot", "lots"), options.file)));
+  context.line(context.json ? wire::Message().set("file", options.file).set("rows", rows).to_json()
+                            : harmless(fmt::format("{} written to {}",
+                                                   count_text(rows, "row", "rows"), options.file)));
   if (guarded > 0)
     context.printer->problem(
         count_text(guarded, "text cell starts", "text cells start") +
@@ -306,18 +302,10 @@ void add_period_options(CLI::App& report, Invocation& invocation,
   });
 }
 
-task::Task<Exit> ship_lot(Context context, const services::catalog::Command* command,
-                          Arguments arguments) {
+task::Task<Exit> print_certificate(Context context, std::string lot) {
   RecordOptions options;
-  options.lots = {services::catalog::text_of(arguments, "lot")};
-  const Exit exit = co_await run_command(context, command, std::move(arguments));
-  if (exit != Exit::kOk || context.json || context.dry_run) co_return exit;
-  context.line("");
-  // The shipment is recorded even if its certificate cannot be read now.
-  if (co_await show_certificate(context, options) != Exit::kOk)
-    context.printer->problem(
-        "the lot is shipped; for its certificate, run cohort lots certificate");
-  co_return exit;
+  options.lots = {std::move(lot)};
+  return show_certificate(std::move(context), std::move(options));
 }
 
 }  // namespace cohort::cli
