@@ -48,7 +48,8 @@ inline constexpr StrictRule kStrictQueueTimes{2027};
 inline constexpr StrictRule kNoSideDoors{2027};
 /// A finished lot takes holds, and counts as shipped only after `lots ship`.
 inline constexpr StrictRule kShipments{2027};
-/// A track-in is refused if a recall has blocked its batch or mask.
+/// A track-in is refused if a recall has blocked its batch or mask. A recall's holds are quality
+/// holds.
 inline constexpr StrictRule kRecallBlocks{2027};
 
 }  // namespace strict

@@ -26,13 +26,14 @@ enum class HoldKind : std::uint8_t {
   kLateEntry,
   kWaferResults,
   kCorrection,
+  kRecall,
 };
 
 /// Stable names of the kinds, in declaration order.
 inline constexpr auto kHoldKindNames = std::to_array<std::string_view>(
     {"user", "chart", "out-of-spec", "missing-values", "rework-limit", "queue-time",
      "outcome-unknown", "suspect-wafers", "resist-expired", "lot-name", "recipe-mismatch",
-     "records-lost", "result-owed", "late-entry", "wafer-results", "correction"});
+     "records-lost", "result-owed", "late-entry", "wafer-results", "correction", "recall"});
 
 constexpr HoldKind last_of(HoldKind) {
   return static_cast<HoldKind>(kHoldKindNames.size() - 1);
@@ -49,7 +50,11 @@ constexpr bool is_quality_hold(HoldKind kind) {
          kind == HoldKind::kQueueTime || kind == HoldKind::kSuspectWafers ||
          kind == HoldKind::kResistExpired || kind == HoldKind::kResultOwed ||
          kind == HoldKind::kLateEntry || kind == HoldKind::kWaferResults ||
-         kind == HoldKind::kCorrection;
+         kind == HoldKind::kCorrection || kind == HoldKind::kRecall;
+}
+
+constexpr bool is_placed_by_user(HoldKind kind) {
+  return kind == HoldKind::kUser || kind == HoldKind::kRecall;
 }
 
 /// Origin of the holds that people and their systems place.
@@ -57,7 +62,7 @@ inline constexpr std::string_view kUserOrigin = "user";
 
 /// Returns who places holds of this kind: kUserOrigin or the name of a service.
 constexpr std::string_view origin_of(HoldKind kind) {
-  if (kind == HoldKind::kUser) return kUserOrigin;
+  if (is_placed_by_user(kind)) return kUserOrigin;
   return kind == HoldKind::kChart ? "charts" : "scheduling";
 }
 

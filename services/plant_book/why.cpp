@@ -335,7 +335,7 @@ std::string why(const PlantBook& plant, const Lot& lot) {
       words = why_held(book, lot);
       break;
     case LotState::kFinished:
-      words = fmt::format("finished at {}", format_book_time(book, lot.finished_ms)) +
+      words = fmt::format("finished at {}", format_book_time(book, out_time(lot))) +
               shipment_text(book, lot);
       break;
     case LotState::kScrapped:

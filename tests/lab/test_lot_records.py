@@ -59,10 +59,11 @@ def run_line(plant):
     check(plant.query("lots", "list", "--state", "held")["total"] == 1, "the held lot is not listed")
     until("the hold has an alarm", lambda: "lot.L7.held" in plant.do("alarms"))
     check(plant.run("lots", "ship", "L7", "--to", "ACME")[0] == 1, "a held lot was shipped")
+    check(plant.run("lots", "release-hold", "L7")[0] == 1, "a recall was released without a reason")
     lots("release-hold L7 --reason inspected")
     check(plant.query("lots", "list", "--unshipped", "--attribute", "customer=acme")["total"] == 1, "the lot is not listed")
     certificate = lots("ship L7 --to ACME")
-    check("95.9" in certificate and "was 99.5" in certificate, "the certificate lacks the correction:\n" + certificate)
+    check("was 99.5" in certificate and "inspected" in certificate, "the certificate is incomplete:\n" + certificate)
     (group,) = plant.query("report", "--from", "1h", "--by", "customer")["groups"]
     check((group["group"], group["outs"], group["wafers_shipped"]) == ("ACME", 1, 2), f"the report has {group}")
 

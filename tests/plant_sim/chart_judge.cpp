@@ -87,33 +87,36 @@ void ChartJudge::observe_holds() {
   const scheduling::SchedulingState* const state = is_saved_ ? cluster_.live_state() : nullptr;
   if (!state || std::exchange(observed_position_, state->position()) == state->position()) return;
   waits_.observe(state->book().book());
-  for (const auto& [name, lot] : state->book().book().active) {
-    for (const dispatch::Hold& hold : lot.holds) {
+  const auto observe = [this](const std::string& lot, const std::vector<dispatch::Hold>& holds) {
+    for (const dispatch::Hold& hold : holds) {
       if (!hold.reason.starts_with(kChartReason)) continue;
       if (hold.cause && hold.cause->kind != dispatch::HoldKind::kChart) {
-        return context_.fail("chart", "a chart's hold on lot {} is stored as another kind", name);
+        return context_.fail("chart", "a chart's hold on lot {} is stored as another kind", lot);
       }
       const std::string rest = hold.reason.substr(kChartReason.size());
       observe_hold(rest.substr(0, rest.find(',')), lot, hold);
     }
-  }
+  };
+  for (const auto& [name, lot] : state->book().book().active) observe(name, lot.holds);
+  for (const auto& [name, holds] : state->book().book().records.finished_holds)
+    observe(name, holds);
 }
 
-void ChartJudge::observe_hold(const std::string& run, const dispatch::Lot& lot,
+void ChartJudge::observe_hold(const std::string& run, const std::string& lot,
                               const dispatch::Hold& hold) {
   if (!violations_.contains(run)) {
-    return context_.fail("chart", "lot {} is held for run {}, which is in control", lot.id, run);
+    return context_.fail("chart", "lot {} is held for run {}, which is in control", lot, run);
   }
-  if (!violations_[run].contains(lot.id))
-    return context_.exempt("chart", "a split or merge passed the hold on", lot.id);
-  ExpectedHold& expected = violations_[run][lot.id];
+  if (!violations_[run].contains(lot))
+    return context_.exempt("chart", "a split or merge passed the hold on", lot);
+  ExpectedHold& expected = violations_[run][lot];
   if (expected.released_at && context_.now() > *expected.released_at) {
-    return context_.fail("chart", "lot {} is held again for run {}", lot.id, run);
+    return context_.fail("chart", "lot {} is held again for run {}", lot, run);
   }
   if (std::exchange(expected.is_seen, true)) return;
-  context_.trace("chart: lot {} is held for run {}", lot.id, run);
+  context_.trace("chart: lot {} is held for run {}", lot, run);
   context_.count("chart holds");
-  disturb(expected, {lot.id, hold.number});
+  disturb(expected, {lot, hold.number});
 }
 
 void ChartJudge::disturb(ExpectedHold& expected, const dispatch::ReleaseHold& release) {

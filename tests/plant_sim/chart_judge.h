@@ -30,7 +30,7 @@ class ChartJudge {
   };
 
   void add_run(const PhysicalJob& job);
-  void observe_hold(const std::string& run, const dispatch::Lot& lot, const dispatch::Hold& hold);
+  void observe_hold(const std::string& run, const std::string& lot, const dispatch::Hold& hold);
   /// Provokes a repeated hold: releases a new hold, and kills members before they record it.
   void disturb(ExpectedHold& expected, const dispatch::ReleaseHold& release);
 

@@ -69,6 +69,8 @@ QString holdKindText(HoldKind kind) {
       return tr("required measurement bypassed");
     case HoldKind::kLateEntry:
       return tr("late entry");
+    case HoldKind::kRecall:
+      return tr("recall");
     case HoldKind::kCorrection:
       return tr("corrected record");
     case HoldKind::kWaferResults:

@@ -187,6 +187,7 @@ task::Task<Result<Recall>> hold_traced(client::Process& process, TraceFilter fil
   Trace::Question question{std::move(filter)};
   dispatch::HoldLot hold;
   hold.reason = reason;
+  if (auto valid = check_reason(hold); !valid) co_return std::unexpected(valid.error());
   person = person.because(std::move(reason));
   Recall recall;
   const Result<void> blocked =
@@ -214,7 +215,9 @@ task::Task<Result<Recall>> hold_traced(client::Process& process, TraceFilter fil
         continue;
       }
       hold.lot = lot;
-      const auto reply = co_await with_timeout(process, command(process, hold, person), timeout);
+      auto sending = send_message(
+          process, message_of(hold).set(dispatch::HoldLot::kRecallField, true), person, {});
+      const auto reply = co_await with_timeout(process, std::move(sending), timeout);
       if (!reply && affects_all_holds(reply.error())) {
         if (recall.holds.empty()) co_return std::unexpected(reply.error());
         stop_reason = reply.error().text;

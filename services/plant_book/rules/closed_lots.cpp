@@ -167,7 +167,7 @@ Result<void> carry_out(Change& change, const ShipLot& given) {
         old.value_or(Shipment{.recipient = {}, .reference = {}, .user = book.origin.user});
     if (!old || ship.at_ms) shipment.at_ms = at_ms, shipment.utc_ms = to_utc_ms(book, at_ms);
     shipment.recipient = ship.recipient;
-    shipment.reference = ship.reference;
+    if (!ship.reference.empty()) shipment.reference = ship.reference;
     if (old) {
       add_note(book, lot, NoteKind::kAmendment,
                {fmt::format("shipment {} at {} (was {} at {})", describe_recipient(shipment),

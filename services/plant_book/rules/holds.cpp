@@ -229,7 +229,7 @@ std::uint32_t record_hold(const Book& book, Lot& lot, const Hold& hold) {
   add_note(book, lot, NoteKind::kHold,
            {text, {}, hold.number, hold.cause ? hold.cause->station : ""});
   // A rule has no author, even if a person's command led to the hold.
-  const bool is_automatic = hold.cause && hold.cause->kind != HoldKind::kUser;
+  const bool is_automatic = hold.cause && !is_placed_by_user(hold.cause->kind);
   if (is_automatic && book.rules().has(feature::kCompleteHistory)) {
     lot.notes.back().details.user.clear();
   }

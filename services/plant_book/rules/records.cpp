@@ -37,7 +37,14 @@ std::int64_t to_utc_ms(const Book& book, PlantTime at_ms) {
   if (!book.origin.clock) return 0;
   const stations::PlantClock& clock = *book.origin.clock;
   const auto elapsed_ms = static_cast<double>(at_ms - clock.plant_start()) / clock.factor();
-  return (clock.wall_start().ns / 1'000'000) + static_cast<std::int64_t>(elapsed_ms);
+  const std::int64_t utc_ms =
+      (clock.wall_start().ns / 1'000'000) + static_cast<std::int64_t>(elapsed_ms);
+  if (!book.rules().has(feature::kLotRecords) || clock.factor() != 1 || at_ms == book.now_ms)
+    return utc_ms;
+  // Clients convert a typed date with an origin that is rounded to a second (catalog::Calendar).
+  // Such a time is a whole number of seconds, and must come back as it was typed.
+  const auto origin = std::chrono::round<std::chrono::seconds>(millis(utc_ms - at_ms));
+  return at_ms % 1'000 == 0 ? (origin.count() * 1'000) + at_ms : utc_ms;
 }
 
 StepDetails describe_step(const Book& book, const Lot& lot) {
@@ -86,6 +93,9 @@ void complete_job_record(const Book& book, Lot& lot) {
   if (!book.origin.user.empty()) record.details.user = book.origin.user;
   record.details.started_utc_ms = to_utc_ms(book, record.started_ms);
   record.details.completed_utc_ms = to_utc_ms(book, record.completed_ms);
+  if (book.rules().has(feature::kLotRecords))
+    record.details.started_utc_ms =
+        std::min(record.details.started_utc_ms, record.details.completed_utc_ms);
 }
 
 void count_moves(const Book& book, BookStation& station, std::size_t lots) {

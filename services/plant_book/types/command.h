@@ -99,6 +99,8 @@ struct HoldLot {
 
   /// Message field with which the charts service marks its holds (ChartHoldSource).
   static constexpr const char* kChartField = "by_chart";
+  /// Message flag with which a recall marks its holds; see strict::kRecallBlocks.
+  static constexpr const char* kRecallField = "recall";
 
   static constexpr const char* kCommand = "hold";
   static void fields(auto& io, auto& x) {

@@ -26,7 +26,7 @@ std::vector<HoldInEffect> holds_in_effect(const Lot& lot) {
   for (const Hold& hold : lot.holds) {
     if (hold.at_step > lot.step) continue;
     HoldCause cause = hold_cause(hold);
-    const auto place = cause.kind == HoldKind::kUser ? holds.end() : holds.begin() + automatic++;
+    const auto place = is_placed_by_user(cause.kind) ? holds.end() : holds.begin() + automatic++;
     holds.insert(place, {&hold, std::move(cause)});
   }
   return holds;

@@ -317,6 +317,7 @@ class TestLotRecords : public QObject {
   void lotFromPaper_finishesAtItsLastStep_andItsShipmentCanBeCorrected() {
     Line line;
     line.now = 100 * kPlantHour;
+    line.clock = {WallTime{(Line::kStartUtcMs - 287) * 1'000'000}, 0, 1};
     line.send(ReleaseLots{.product = "P",
                           .count = 1,
                           .lot = "L",
@@ -329,6 +330,7 @@ class TestLotRecords : public QObject {
                       .mask = "gate",
                       .at_ms = 2 * kPlantHour,
                       .reason = "paper"});
+    line.send(ScrapWafers{"L", 1, "broken"});
     line.send(TrackOut{.lot = "L", .step = 5, .at_ms = 3 * kPlantHour, .reason = "paper"});
     QCOMPARE(line.report().message("total").real("mean_cycle_time_hours"), 2.0);
     QCOMPARE(
@@ -339,7 +341,11 @@ class TestLotRecords : public QObject {
     QCOMPARE(line.send(ShipLot{"L", "ACME", "PO-2", {}, "typo"}), "ok");
     QVERIFY(line.exported(cli::RecordTable::kLots)
                 .contains("2027-01-01 05:00:00,1798779600000,ACME,PO-2"));
-    QCOMPARE(line.report().message("total").integer("shipments"), 1);
+    const wire::Message total =
+        line.report({.to = cli::from_unix_ms(Line::kStartUtcMs + (6 * kPlantHour))})
+            .message("total");
+    QCOMPARE(total.integer("shipments"), 1);
+    QCOMPARE(total.integer("wafers_scrapped"), 1);
   }
 
   void importedLot_isNoStart() {

@@ -203,6 +203,17 @@ std::vector<FoundStay> attach_runs(std::vector<Stay> stays, std::vector<sensors:
       runs.erase(nearest);
     }
   }
+  // A correction replaces a run under a later order number. A late entry's stay has another time.
+  for (auto each = found.rbegin(); each != found.rend(); ++each) {
+    const auto run = std::ranges::find_if(runs, [&](const sensors::Run& other) {
+      return !each->run && each->stay.to && other.to < *each->stay.to &&
+             can_be_run_of(other, each->stay) &&
+             services::run_review::order_number(other) > each->stay.order;
+    });
+    if (run == runs.end()) continue;
+    each->run = std::move(*run);
+    runs.erase(run);
+  }
   return found;
 }
 

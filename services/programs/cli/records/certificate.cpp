@@ -75,9 +75,15 @@ Sheet::Section result_section(const std::vector<LotRecord>& records) {
               {{count_text(quantity.missing, "wafer", "wafers"), limits_text(quantity),
                 "incomplete"},
                true});
+        const auto is_in_lot = [&own](const dispatch::WaferValues& each) {
+          return std::ranges::any_of(own,
+                                     [&](const auto& wafer) { return wafer.is_same(each.wafer); });
+        };
+        // Wafers that have left the lot are listed only if they were its sample.
+        const bool has_own = std::ranges::any_of(quantity.wafers, is_in_lot);
         for (const dispatch::WaferValues& each : quantity.wafers) {
-          const bool is_own = std::ranges::any_of(
-              own, [&](const auto& wafer) { return wafer.is_same(each.wafer); });
+          const bool is_own = is_in_lot(each);
+          if (has_own && !is_own && each.wafer.lot != 0) continue;
           const std::string name = each.wafer.lot == 0 ? "(lot)"
                                                        : record.name_of(each.wafer) +
                                                              (is_own ? "" : " (not in the lot)");

@@ -84,6 +84,10 @@ void add_scraps(const LotRecord& record, std::vector<LotEvent>& events) {
       event.operation = operation_at(note);
       event.user = note.details.user;
     }
+    // A scrap that was entered with a paper traveler happened before the next recorded step ended.
+    if (scrap.history_size < lot.history.size())
+      event.utc_ms =
+          std::min(event.utc_ms, lot.history[scrap.history_size].details.completed_utc_ms);
     if (event.operation.empty())
       event.operation = lot.history.empty() ? "end of route" : operation_of(lot.history.back());
     events.push_back(std::move(event));

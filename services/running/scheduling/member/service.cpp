@@ -54,7 +54,9 @@ task::Task<void> take_obstacle(Driver* driver, client::Delivery delivery) {
 }
 
 /// Returns the cause of a hold that a client requests. Only the charts service is not a user.
-dispatch::HoldCause outside_hold_cause(const client::Message& change) {
+dispatch::HoldCause outside_hold_cause(const dispatch::Book& book, const client::Message& change) {
+  if (change.flag(dispatch::HoldLot::kRecallField) && book.rules().has(strict::kRecallBlocks))
+    return {dispatch::HoldKind::kRecall};
   if (!change.has(dispatch::HoldLot::kChartField)) return {};
   const std::string station = change.message(dispatch::HoldLot::kChartField).text("station");
   return {dispatch::HoldKind::kChart,
@@ -331,7 +333,7 @@ Result<dispatch::Command> SchedulingService::parse(const client::Message& change
     }
     auto* const hold = command ? std::get_if<dispatch::HoldLot>(&*command) : nullptr;
     if (hold != nullptr && state_.book().book().rules().has(feature::kHoldKinds)) {
-      hold->cause = outside_hold_cause(change);
+      hold->cause = outside_hold_cause(state_.book().book(), change);
       if (auto for_chart = to_chart_hold(state_, *hold, change)) return std::move(*for_chart);
     }
     return command;

@@ -54,7 +54,9 @@ void add_lot(Values& values, const Book& book, const std::string& id, const std:
   }
   for (const auto& [key, value] : lot->facts.attributes)
     values.set(prefix + "attribute " + key, value);
-  if (lot->facts.shipment) values.set(prefix + "shipped to", lot->facts.shipment->recipient);
+  if (lot->facts.shipment)
+    values.set(prefix + "shipped to", lot->facts.shipment->recipient)
+        .set(prefix + "reference", lot->facts.shipment->reference);
   for (const auto& [step, tool] : lot->flow.dedications) {
     values.set(fmt::format("{}tool for step {}", prefix, step), tool);
   }

@@ -361,7 +361,7 @@ LotRow row_of(const Book& book, const Lot& lot) {
   row.deadline_ms = dispatch::deadline_of(lot);
   const auto order = book.orders.find(lot.order);
   if (order != book.orders.end()) row.station = order->second.station;
-  if (is_over) row.finished_ms = lot.finished_ms;
+  if (is_over) row.finished_ms = dispatch::out_time(lot);
   row.hold_reason = is_over ? lot.end_reason : dispatch::hold_text(lot);
   if (!is_over) row.hold = leading_hold(lot, dispatch::holds_in_effect(lot));
   row.outcome_unknown = lot.question.order != 0;

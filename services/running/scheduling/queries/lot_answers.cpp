@@ -204,7 +204,7 @@ std::vector<std::string> find_user_texts(const Book& book, const Lot& lot, const
   };
   add(lot.end_reason);
   for (const dispatch::Hold& hold : lot.holds) {
-    if (dispatch::hold_cause(hold).kind == dispatch::HoldKind::kUser) add(hold.reason);
+    if (is_placed_by_user(dispatch::hold_cause(hold).kind)) add(hold.reason);
   }
   for (const dispatch::LotNote& note : lot.notes) add(note.reason);
   if (dispatch::is_over(lot.state) || book.is_done(lot)) return texts;
