@@ -231,7 +231,8 @@ class TstConsoleIncidentsPage : public QObject {
         {"missing-values", true},  {"rework-limit", true},    {"queue-time", true},
         {"outcome-unknown", true}, {"suspect-wafers", true},  {"resist-expired", true},
         {"lot-name", true},        {"recipe-mismatch", true}, {"records-lost", true},
-        {"result-owed", true},     {"late-entry", true},      {"wafer-results", true}};
+        {"result-owed", true},     {"late-entry", true},      {"wafer-results", true},
+        {"correction", true},      {"recall", false}};
     IncidentsBench bench;
     for (std::size_t number = 0; number < catalog::kHoldKindNames.size(); ++number) {
       const auto kind = catalog::HoldKind(number);

@@ -34,6 +34,7 @@ void Faults::restart_with_clock_error(Duration error) {
     later(millis(500), [this, site] { cluster_.power_on(site); });
   }
   context_.clock_error = error;
+  context_.unmeasured_outages.push_back(context_.now());
   judge_.end_expired_shelves();
 }
 

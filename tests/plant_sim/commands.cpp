@@ -395,7 +395,11 @@ class CommandGenerator {
   }
 
   void choose_wafers(auto& command) {
-    const Lot& target = resting_lot();
+    const bool is_in_step = scenario_.seed >= kFirstRecordSeed && random_.chance(0.3);
+    const Lot& target =
+        is_in_step
+            ? lot([this](const Lot& each) { return book_.manual.open_steps.contains(each.id); })
+            : resting_lot();
     command.lot = target.id;
     command.reason = reason();
     if (target.wafers.empty() || random_.chance(0.6)) {

@@ -36,7 +36,9 @@ struct Context {
   /// Time from which an upgraded plant is known to follow the rules of the new level.
   Duration upgraded_at = Duration::min();
   Duration data_lost_at = Duration::min();  ///< Time of the last restore or forced view.
-  std::vector<Duration> data_losses = {};   ///< All values that `data_lost_at` has had.
+  /// The outages that the plant cannot measure, because its clock changed meanwhile.
+  std::vector<Duration> unmeasured_outages = {};
+  std::vector<Duration> data_losses = {};  ///< All values that `data_lost_at` has had.
   std::set<std::pair<std::string, std::string>> exemptions = {};
   Duration clock_error{0};  ///< How far all hosts' clocks are ahead of the true time.
 

@@ -87,6 +87,15 @@ std::vector<Reading> measure(std::uint64_t seed, const services::dispatch::Lot& 
   return readings;
 }
 
+void copy_values(std::vector<Reading> from, std::vector<Reading>& to) {
+  for (Reading& reading : to) {
+    const auto source = std::ranges::find(from, reading.quantity, &Reading::quantity);
+    if (source == from.end()) continue;
+    reading.sites = std::move(source->sites);
+    from.erase(source);
+  }
+}
+
 std::map<std::string, std::string> batches_for(const services::dispatch::Book& book,
                                                const services::dispatch::Lot& lot) {
   std::map<std::string, std::string> batches;

@@ -33,6 +33,8 @@ struct Reading {
 /// depends only on the arguments, and not on the time of the call.
 std::vector<Reading> measure(std::uint64_t seed, const services::dispatch::Lot& lot,
                              std::span<const stations::PlannedMeasurement> plan);
+/// Gives the nth reading of each quantity in `to` the values of the nth one in `from`.
+void copy_values(std::vector<Reading> from, std::vector<Reading>& to);
 /// Returns the batch ID of each material that an operator uses for the lot's next step.
 std::map<std::string, std::string> batches_for(const services::dispatch::Book& book,
                                                const services::dispatch::Lot& lot);

@@ -5,6 +5,9 @@
 
 namespace cohort::plant_sim {
 
+/// From the power-off until the plant has confirmed its new clock.
+constexpr Duration kMaxClockOutage = seconds(5);
+
 void QueueTimeJudge::on_completion(TrackedWafer& each, const PhysicalJob& job,
                                    const std::string& lot) {
   const auto is_exceeded = [&](const stations::QueueLimit& limit) {
@@ -26,7 +29,17 @@ void QueueTimeJudge::on_completion(TrackedWafer& each, const PhysicalJob& job,
          {WaiverKind::kQueueTime},
          true});
   }
-  if (!each.is_followed || std::ranges::none_of(each.route.counted_limits, is_exceeded)) return;
+  // After such an outage, the plant holds lots with a hard limit, but cannot count its length.
+  const auto is_measurably_exceeded = [&](const stations::QueueLimit& limit) {
+    if (!is_exceeded(limit)) return false;
+    const Duration since = each.last_run(limit.from_step)->ended_at;
+    const auto outages = std::ranges::count_if(context_.unmeasured_outages,
+                                               [since](Duration at) { return at >= since; });
+    return job.sent_at - since - (outages * kMaxClockOutage) >
+           true_duration(limit.limit_ms) + kClockTolerance;
+  };
+  if (!each.is_followed || std::ranges::none_of(each.route.counted_limits, is_measurably_exceeded))
+    return;
   if (each.route_edited_at >= job.sent_at)
     return context_.exempt("queue-time", "the limit was edited during the step", each.name);
   if (job.sent_at <= context_.upgraded_at)

@@ -172,7 +172,7 @@ void add_one_host_and_clocks(Random random, int length_ms, Scenario& scenario) {
 void add_record_commands(Random random, int length_ms, Scenario& scenario) {
   for (int count = random.between(5, 25); count > 0; --count) {
     const std::string_view name = random.chance(0.5)
-                                      ? random.pick({"correct", "correct", "ship", "hold"})
+                                      ? random.pick({"correct", "correct", "ship", "hold", "scrap"})
                                       : random.pick(kRecordEvents);
     scenario.events.push_back({random.duration_ms(length_ms / 3, length_ms), std::string(name),
                                random.between<std::uint64_t>(0, 999'999)});

@@ -232,9 +232,18 @@ void ToolOperators::send_track_in(const dispatch::TrackIn& command, const Lots& 
 
 // ---- Track-out
 
-dispatch::TrackOut ToolOperators::make_track_out(const Lot& lot, const PhysicalJob* job) {
+dispatch::TrackOut ToolOperators::make_track_out(const Lot& lot, PhysicalJob* job) {
   const auto plan = values_to_enter(book(), lot);
   std::vector<Reading> readings = measure(context_.scenario.seed, lot, plan);
+  const auto& scraps = lot.genealogy.scraps;
+  if (job != nullptr && !scraps.empty() && scraps.back().history_size == history_size(lot)) {
+    for (Carrier& carrier : job->carriers) {
+      if (carrier.lot != lot.id || carrier.wafers.size() <= lot.wafers.size()) continue;
+      // The remaining wafers stand in for those that broke during the step.
+      copy_values(carrier.readings, readings);
+      carrier.readings = readings;
+    }
+  }
   // The traveler has the values of the original pass, unless a restore has changed the plan.
   if (job != nullptr && job->is_manual) {
     const std::vector<Reading>& noted = job->carriers.front().readings;

@@ -97,7 +97,7 @@ class ToolOperators {
   dispatch::TrackIn make_track_in(const dispatch::BookStation& tool, const Lots& lots);
   void track_in(const Lot& lot);
   void send_track_in(const dispatch::TrackIn& command, const Lots& lots);
-  dispatch::TrackOut make_track_out(const Lot& lot, const PhysicalJob* job);
+  dispatch::TrackOut make_track_out(const Lot& lot, PhysicalJob* job);
   void track_out(Box& box, const Lot& lot, PhysicalJob* job);
   void note_record(PhysicalJob& job, bool has_end_time);
   void abort(const Lot& lot, bool is_not_started);

@@ -69,6 +69,7 @@ struct TrackedWafer {
   std::uint64_t last_order_before_edit = 0;  ///< Later orders follow the rules of `route`.
   /// The limit under which the resist has been waiting for its exposure, even if it is now removed.
   std::optional<PlantTime> resist_limit_ms;
+  Duration resist_limit_since = {};
   std::map<std::uint16_t, int>
       remeasurements;  ///< Requested by users, by step. They are no rework.
   RoutePosition position;

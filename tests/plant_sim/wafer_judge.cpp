@@ -537,7 +537,9 @@ void WaferJudge::observe_resist_limit(const dispatch::Book& book, const dispatch
         std::ranges::count(each.route.queue_limits, lot.step, &stations::QueueLimit::to_step) > 0;
     const bool applies = is_in_zone && !each.state.is_exposed;
     if (!applies || was_lost) each.resist_limit_ms.reset();
-    if (applies && limit != limits.end()) each.resist_limit_ms = limit->limit_ms;
+    if (!applies || limit == limits.end()) continue;
+    if (!each.resist_limit_ms) each.resist_limit_since = context_.now();
+    each.resist_limit_ms = limit->limit_ms;
   }
 }
 
@@ -547,6 +549,7 @@ void WaferJudge::on_data_loss(Duration since) {
   for (auto& [name, each] : wafers_) {
     if (each.changed_at >= since) stop_following(each, "a command for it may have been lost");
     each.is_recovering = true;
+    if (each.resist_limit_since >= since) each.resist_limit_ms.reset();  // Its edit is lost.
     // The plant does not read the vehicles' job histories, so operators return carriers to their
     // recorded locations.
     each.area.clear();
@@ -654,7 +657,14 @@ void WaferJudge::check_histories(const std::vector<LotDetail>& lots) {
       go_to(each, step_out(each.route), "the exit in lot " + lot.lot);
       process_.check_shipment(each, observed_model_);
     };
-    for (const LotDetail::Scrap& scrap : lot.scraps) check(scrap.wafer, scrap.history_size, false);
+    for (const LotDetail::Scrap& scrap : lot.scraps) {
+      // The scrap itself records the step during which it happened.
+      std::vector<const PhysicalJob*>& jobs = wafer(scrap.wafer).state.jobs;
+      if (!jobs.empty() && jobs.back()->job.step == scrap.step &&
+          jobs.back()->job.station == scrap.station)
+        jobs.pop_back();
+      check(scrap.wafer, scrap.history_size, false);
+    }
     for (const LotDetail::Slot& slot : lot.wafer_slots)
       check(slot.wafer, std::ssize(lot.history), lot.state == "finished" || lot.awaits_shipment);
   }

@@ -12,6 +12,7 @@ from process_plant import Plant, fresh, read, until
 
 PROJECT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.realpath(__file__))))
 LOTS = ["D-101", "D-102", "D-103", "undone", "in-furnace", "batch-partner", "coated", "coated-S", "out-of-spec", "at-gauge"]
+MEASURED_SENSOR = "ELLIPSO.measured_thickness"
 #: Of these, the backup's answers are compared too.
 RECORDS = [["lots", "show", lot] for lot in LOTS] + [
     ["lots", "trace", "--material", "R-1"], ["history", "runs", "--station", "ELLIPSO", "--statistics"], ["history", "references"],
@@ -125,7 +126,11 @@ def ask(plant, prefix, commands):
     return {prefix + question: answer for question, answer in ask_commands(plant, commands, None).items()}
 
 
-def open_line(programs, archive, folder, outage_s=60):
+def has_voided_values(plant):
+    return any(sensor["bad"] for sensor in plant.ask("history", "list") or [] if sensor["sensor"] == MEASURED_SENSOR)
+
+
+def open_line(programs, archive, folder, outage_s=60, voids_undone_values=False):
     """Returns the answers of the stored line, of the line after more work, and of its restored backup."""
     subprocess.run(["tar", "-C", fresh(folder), "-xJf", archive], check=True)
     with Plant(programs, folder, [1]) as plant:
@@ -136,6 +141,8 @@ def open_line(programs, archive, folder, outage_s=60):
         set_clock(plant, json.loads(read(plant.path("moments.json"))), outage_s)
         start(plant)
         plant.do("login", "anna", given=PASSWORD)
+        if voids_undone_values:
+            until("the sensor history voids the undone values", lambda: has_voided_values(plant))
         answers |= ask(plant, "", QUESTIONS)
         answers["import with the saved layout"] = plant.ask("history", "import", plant.path("oven.csv"), "--layout", plant.path("oven.toml"), "--strict")
         lots(plant, *NEXT_SHIFT)

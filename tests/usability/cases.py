@@ -71,6 +71,9 @@ ARGUMENT_CASES = {
     "cohort shift --html": [Case("cohort --config {plant} shift --html {path}", OUTPUT, 1)],
     "cohort lots import FILE": [Case("cohort --config {plant} lots import {path}", INPUT | {"binary": "UTF-8|headings"})],
     "cohort lots traveler --html": [Case("cohort --config {plant} lots traveler L1 --html {path}", OUTPUT, 1)],
+    "cohort lots certificate --html": [Case("cohort --config {plant} lots certificate L1 --html {path}", OUTPUT, 1)],
+    "cohort lots export FILE": [Case("cohort --config {plant} lots export {path}", OUTPUT, 1)],
+    "cohort report --html": [Case("cohort --config {plant} report --html {path}", OUTPUT, 1)],
     "cohort stations labels --html": [Case("cohort --config {plant} stations labels --html {path}", OUTPUT, 1)],
     "cohort record export FILE": [Case("cohort --config {plant} record export {path}", OUTPUT, 1)],
     "cohort recipes upload --file": [Case("cohort --config {plant} recipes upload Etcher1 etch-oxide --file {path}", OUTPUT, 1)],
@@ -109,6 +112,11 @@ for command, files in (("cohort history plot", "P --file"), ("cohort history com
     ARGUMENT_CASES[f"{command} {'--file' if files else 'FILE'}"] = [Case(f"{command} {files} {{path}}", INPUT | {"binary": "UTF-8"}, 1 if files else 2)]
     ARGUMENT_CASES[f"{command} --layout"] = [Case(f"{command} {files} {{log}} --layout {{path}}")]
     ARGUMENT_CASES[f"{command} --save-layout"] = [Case(f"{command} {files} {{log}} --save-layout {{path}}", OUTPUT, 1 if files else 2)]
+for command in ("track-out", "correct"):
+    line = f"cohort --config {{plant}} lots {command} L1 --step 1 --reason typo --values"
+    ARGUMENT_CASES[f"cohort lots {command} --values"] = [Case(line + " {path}", UNOPENABLE | only(INPUT, "empty"), 1)]
+    ARGUMENT_CASES[f"cohort lots {command} --layout"] = [Case(line + " {log} --layout {path}", INPUT, 1)]
+    ARGUMENT_CASES[f"cohort lots {command} --save-layout"] = [Case(line + " {log} --save-layout {path}", UNOPENABLE, 1)]
 
 
 def default_case(argument):

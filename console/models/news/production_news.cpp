@@ -43,6 +43,11 @@ QString held(const NewsFields& n) {
 QString sentToRework(const NewsFields& n) {
   return tr("%1 sent to S%2 for rework%3").arg(n.name("lot"), n.name("step"), n.because());
 }
+QString wafersScrapped(const NewsFields& n) {
+  const QString text =
+      n.name("wafers") == u"1" ? tr("%1: %2 wafer scrapped%3") : tr("%1: %2 wafers scrapped%3");
+  return text.arg(n.name("lot"), n.name("wafers"), n.because());
+}
 QString holdReleased(const NewsFields& n) {
   return tr("%1: hold released").arg(n.name("lot"));
 }
@@ -167,6 +172,7 @@ NewsFormatters productionFormatters() {
           {"lot.finished", finished},
           {"lot.held", held},
           {"lot.sent-back", sentToRework},
+          {"lot.wafers-scrapped", wafersScrapped},
           {"lot.hold-released", holdReleased},
           {"lot.cancelled", cancelled},
           {"lot.queue-time", queueTime},

@@ -83,8 +83,9 @@ void withdraw_violations(Change& change, Lot& lot, PlantTime started_ms,
     }
     if (withdrawn == 0) continue;  // Any hold for this limit is about an earlier pass.
     if (hold == lot.holds.end() || hold->cause != HoldCause{HoldKind::kQueueTime}) continue;
-    // The limit was met, so nothing is waived.
-    add_note(book, lot, NoteKind::kRelease, {hold->reason, reason, hold->number});
+    add_note(book, lot, NoteKind::kRelease,
+             {is_reviewed ? "a late entry shows that the queue-time limit was met" : hold->reason,
+              reason, hold->number});
     lot.holds.erase(hold);
     if (book.counters.queue_limits_exceeded > 0) --book.counters.queue_limits_exceeded;
   }

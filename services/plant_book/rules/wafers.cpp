@@ -234,14 +234,17 @@ void record_scrap(Book& book, Lot& lot, const std::vector<Wafer>& wafers,
   }
 }
 
-Result<void> scrap_wafers(Change& change, Lot& lot, const ScrapWafers& scrap) {
+/// `station` is that of the step during which the wafers broke, if any. Traces need it.
+Result<void> scrap_wafers(Change& change, Lot& lot, const ScrapWafers& scrap,
+                          const std::string& station = {}) {
   Book& book = change.book;
   const auto broken = take_wafers(book, lot, scrap.wafers, scrap.from_slots);
   if (!broken) return std::unexpected(broken.error());
   if (book.rules().has(feature::kGenealogy)) record_scrap(book, lot, *broken, scrap.reason);
   if (book.rules().has(feature::kLotRecords)) change.applied.scrapped_wafers = std::ssize(*broken);
-  add_note(book, lot, NoteKind::kScrap,
-           {fmt::format("{} of lot {}", format_wafer_slots(*broken), lot.id), scrap.reason});
+  add_note(
+      book, lot, NoteKind::kScrap,
+      {fmt::format("{} of lot {}", format_wafer_slots(*broken), lot.id), scrap.reason, 0, station});
   return {};
 }
 
@@ -435,10 +438,13 @@ Result<void> carry_out(Change& change, const MergeLot& merge) {
 
 Result<void> carry_out(Change& change, const ScrapWafers& scrap) {
   if (may_await_shipment(change.book, scrap.lot)) return scrap_finished_wafers(change, scrap);
+  const Lot* const known = change.book.lot(scrap.lot);
+  const auto order = change.book.orders.find(known == nullptr ? 0 : known->order);
+  const std::string station = order == change.book.orders.end() ? "" : order->second.station;
   const auto found = find_scrappable(change, scrap);
   if (!found) return std::unexpected(found.error());
   Lot& lot = **found;
-  if (auto done = scrap_wafers(change, lot, scrap); !done) return done;
+  if (auto done = scrap_wafers(change, lot, scrap, station); !done) return done;
   change.book.manual.undo_points.erase(lot.id);
   drop_absent_wafers(lot);
   update_rules(change.book, lot);

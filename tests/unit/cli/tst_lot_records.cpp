@@ -401,6 +401,16 @@ class TestLotRecords : public QObject {
     QCOMPARE(line.track_out("L"), "ok");
     QVERIFY(line.lot("L").holds.empty());
     QCOMPARE(line.report().list("scrap").at(0).text("operation"), "20");
+    line.run("L", 1);
+    line.send(ScrapWafers{"L", 0, "dropped before the step", {1}});
+    line.now += kPlantHour;
+    line.start("M");
+    line.run("M", 3);
+    line.track_in("M");
+    line.send(ScrapWafers{"M", 1, "broke on the chuck"});
+    line.track_out("M");
+    line.run("L", 1);
+    QCOMPARE(line.traced("R-17"), "L:wip M:scrapped M:wip");
   }
 
   void export_leavesOutUndoneValues_andListsInheritedStepsOnce() {

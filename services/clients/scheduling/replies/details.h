@@ -126,10 +126,12 @@ struct LotDetail : LotRow {
     std::int64_t history_size = 0;  ///< Length of the lot's `history` when the wafer was scrapped.
     std::int64_t at_ms = 0;
     std::string reason;
+    std::string station = {};  ///< Set if the wafer was scrapped while this tool ran `step`.
     bool operator==(const Scrap&) const = default;
     static void fields(auto& io, auto& x) {
       io("wafer", x.wafer), io("slot", x.slot), io("step", x.step);
       io("history_size", x.history_size), io("at_ms", x.at_ms), io("reason", x.reason);
+      io.unless_default("station", x.station);
     }
   };
   /// The tool that must run a step.

@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "platform/config/files.h"
+#include "platform/config/output_file.h"
 #include "services/clients/authorization/seal.h"
 #include "services/programs/cli/lots/scheduling_calls.h"
 #include "services/programs/cli/output_path.h"
@@ -62,27 +63,49 @@ void print_file_results(const Context& context, const FileResults& results,
   context.printer->table(table);
 }
 
-Result<void> apply_result_file(const Context& context, const std::string& path,
-                               const scheduling::LotDetail& lot, Arguments& arguments) {
+/// The files that the options name. They are opened first, so that a wrong path is the first error.
+struct ValueFiles {
+  sensors::Layout layout;
+  std::string source;
+  table::TableFile results;
+  std::optional<config::OutputFile> saved_layout;
+};
+
+Result<ValueFiles> open_value_files(const Context& context, const std::string& path,
+                                    Arguments& arguments) {
   const Result<sensors::Layout> layout = take_layout(arguments);
   if (!layout) return std::unexpected(layout.error());
   const Result<std::string> bytes = read_result_bytes(path);
   const auto file =
       bytes ? table::TableFile::from_bytes(*bytes, path) : std::unexpected(bytes.error());
-  const auto results = file ? read_result_file(*file, *layout, lot) : std::unexpected(file.error());
+  if (!file) return std::unexpected(file.error());
+  const Bytes digest = services::operators::sha256(Bytes(bytes->begin(), bytes->end()));
+  ValueFiles files{
+      *layout,
+      fmt::format("{} (SHA-256 {})", harmless(std::filesystem::path(path).filename().native()),
+                  services::operators::to_hex(digest)),
+      *file, std::nullopt};
+  const std::string saved = take_option(arguments, "save-layout");
+  if (saved.empty()) return files;
+  if (auto allowed = config::check_not_an_input(saved, {path, context.plant().path}); !allowed)
+    return std::unexpected(allowed.error());
+  auto output = config::OutputFile::create(saved);
+  if (!output) return std::unexpected(output.error());
+  files.saved_layout = std::move(*output);
+  return files;
+}
+
+Result<void> apply_result_file(const Context& context, ValueFiles& files,
+                               const scheduling::LotDetail& lot, Arguments& arguments) {
+  const auto results = read_result_file(files.results, files.layout, lot);
   if (!results) return std::unexpected(results.error());
   if (!context.json) print_file_results(context, *results, lot);
   arguments["values"] = catalog::join_list(results->items());
-  const Bytes digest = services::operators::sha256(Bytes(bytes->begin(), bytes->end()));
-  arguments["source"] =
-      fmt::format("{} (SHA-256 {})", harmless(std::filesystem::path(path).filename().native()),
-                  services::operators::to_hex(digest));
-  const std::string saved = take_option(arguments, "save-layout");
-  if (saved.empty()) return {};
-  if (auto allowed = config::check_not_an_input(saved, {path, context.plant().path}); !allowed)
-    return allowed;
-  return config::write_file(
-      saved, sensors::format_layout_file(*layout, result_layout_options(), "lots track-out"));
+  arguments["source"] = files.source;
+  if (!files.saved_layout) return {};
+  files.saved_layout->stream() << sensors::format_layout_file(files.layout, result_layout_options(),
+                                                              "lots track-out");
+  return files.saved_layout->commit();
 }
 
 /// Makes the step that a correction names look like the lot's current one, with its slots of then.
@@ -148,13 +171,15 @@ task::Task<Result<void>> read_values_option(Context context, const catalog::Comm
                                             Arguments* arguments) {
   const std::string path = take_option(*arguments, "values");
   if (path.empty()) co_return Result<void>();
+  Result<ValueFiles> files = open_value_files(context, path, *arguments);
+  // A local I/O error must not be mistaken for an unreachable plant.
+  if (!files) co_return make_error(Errc::kRefused, files.error().text);
   const scheduling::LotDetail::Question question{catalog::text_of(*arguments, "lot")};
   auto lot = co_await scheduling::ask<scheduling::LotDetail>(context.process(), question);
   if (!lot) co_return std::unexpected(lot.error());
   Result<void> done;
   if (command->name == "lots correct") done = plan_recorded_step(*lot, *arguments);
-  if (done) done = apply_result_file(context, path, *lot, *arguments);
-  // A local I/O error must not be mistaken for an unreachable plant.
+  if (done) done = apply_result_file(context, *files, *lot, *arguments);
   if (!done) done.error().code = Errc::kRefused;
   co_return done;
 }

@@ -133,8 +133,9 @@ void print_lot(const Context& context, const scheduling::LotDetail& lot) {
   }
   for (const auto& scrap : lot.scraps) {
     context.line(harmless("scrapped: wafer " + scrap.wafer + " (slot " + cell(scrap.slot) +
-                          ") before step " + step_cell(scrap.step) + ", at " +
-                          plant_cell(scrap.at_ms) + ": " + scrap.reason));
+                          (scrap.station.empty() ? ") before step " : ") during step ") +
+                          step_cell(scrap.step) + ", at " + plant_cell(scrap.at_ms) + ": " +
+                          scrap.reason));
   }
   print_lot_history(context, lot);
 }

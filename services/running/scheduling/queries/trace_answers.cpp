@@ -8,6 +8,8 @@
 #include <map>
 #include <numeric>
 #include <optional>
+#include <set>
+#include <tuple>
 #include <utility>
 
 #include "platform/base/instrument.h"
@@ -149,11 +151,13 @@ class PageTracer {
     matches.push_back(std::move(match));
   }
 
-  void match_records(const std::vector<dispatch::StepRecord>& steps,
+  void match_records(std::uint64_t lot, const std::vector<dispatch::StepRecord>& steps,
                      const std::vector<dispatch::LotNote>& notes, std::uint32_t position,
                      std::vector<JobMatch>& matches) {
     for (const dispatch::LotNote& note : notes) {
       add_if_matching(job_of(note), "unfinished", {note.history_size, note.at_ms, {}}, matches);
+      if (note.kind == dispatch::NoteKind::kScrap && !note.station.empty())
+        scraps_in_steps_.emplace(lot, note.history_size, note.at_ms);
     }
     for (const dispatch::StepRecord& step : steps) {
       add_if_matching(job_of(step), "completed", {position++, std::nullopt, {}}, matches);
@@ -202,7 +206,7 @@ class PageTracer {
       count_records(all);
       if (all.steps.size() < dispatch::history_size(lot))
         page_.add_warning(incomplete_archive_warning());
-      match_records(all.steps, all.notes, 0, matches);
+      match_records(lot.serial, all.steps, all.notes, 0, matches);
       match_open_job(lot, matches);
       return matches;
     }
@@ -210,12 +214,12 @@ class PageTracer {
       const dispatch::ArchivedSteps earlier = checked(archive_->earlier_history(lot.serial));
       count_records(earlier);
       if (!COHORT_MUTANT("trace_skips_archived_steps"))
-        match_records(earlier.steps, earlier.notes, 0, matches);
+        match_records(lot.serial, earlier.steps, earlier.notes, 0, matches);
       const auto count = static_cast<std::uint32_t>(earlier.steps.size());
       if (count < archived_steps) page_.add_warning(incomplete_archive_warning());
       archived_steps = std::max(archived_steps, count);
     }
-    match_records(lot.history, lot.notes, archived_steps, matches);
+    match_records(lot.serial, lot.history, lot.notes, archived_steps, matches);
     match_open_job(lot, matches);
     return matches;
   }
@@ -241,7 +245,10 @@ class PageTracer {
     for (std::size_t merges = 0; lot != nullptr && merges <= kMaxTracedMerges; ++merges) {
       const dispatch::WaferMerge* const merge = find_merge(*lot, wafer);
       for (const JobMatch& match : matches_of(*lot)) {
-        if (!was_present(match, merge, scrap)) continue;
+        const bool broke_in_job =
+            scrap != nullptr && match.position == scrap->history_size &&
+            scraps_in_steps_.contains({lot->serial, match.position, scrap->at_ms});
+        if (!was_present(match, merge, broke_in_job ? nullptr : scrap)) continue;
         if (found.count++ == 0 || match.job.started < found.first->started) {
           found.first = &match.job;
         }
@@ -311,6 +318,8 @@ class PageTracer {
   std::size_t records_read_ = 0;
   /// The page's range of serial numbers, whose summaries are loaded together.
   std::pair<std::uint64_t, std::uint64_t> summarized_;
+  /// The lot, history size and time of each scrap that happened during a step.
+  std::set<std::tuple<std::uint64_t, std::uint32_t, dispatch::PlantTime>> scraps_in_steps_;
   // These maps are keyed by serial number.
   std::map<std::uint64_t, const dispatch::Lot*> in_book_;
   std::map<std::uint64_t, std::optional<dispatch::Lot>> archived_;
