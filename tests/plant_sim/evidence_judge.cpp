@@ -162,6 +162,13 @@ void EvidenceJudge::check_wafers(const scheduling::LotDetail::Step& step, const 
   const PhysicalJob& job = *outcome.job;
   if (step.wafer_outcomes.empty() && step.omitted_outcomes == 0 && !step.details_omitted) {
     if (outcome.was_unresolved) return context_.count("wafers resolved with their job");
+    // A measurement may be a sample, and a count of wafers does not say which ones were in it.
+    const bool has_failures = std::ranges::any_of(job.bad_wafers, [](const auto& each) {
+      return each.second == stations::WaferOutcome::kFailed;
+    });
+    if (step.missing_values > 0 && outcome.is_held && !has_failures && !job.bad_wafers.empty() &&
+        cluster_.dialects().tool(job.job.station).dialect().has(Trait::kWafersByCount))
+      return;
     if (job.sent_at - kRelinkTime <= context_.upgraded_at || !outcome.is_undisturbed)
       return context_.exempt(kChecker, "the job ran before the upgrade, or was recovered",
                              step.key);

@@ -51,7 +51,10 @@ void TraceJudge::start(Program& terminal, const std::vector<scheduling::LotDetai
                                : lot.state == "finished" ? "shipped"
                                                          : lot.state;
     for (const auto& slot : lot.wafer_slots) whereabouts_[slot.wafer] = status + " in " + lot.lot;
-    for (const auto& scrap : lot.scraps) whereabouts_[scrap.wafer] = "scrapped in " + lot.lot;
+    for (const auto& scrap : lot.scraps) {
+      whereabouts_[scrap.wafer] = "scrapped in " + lot.lot;
+      if (!scrap.station.empty()) scrapped_in_step_.emplace(scrap.wafer, scrap.step, scrap.station);
+    }
   }
   for (const TraceFilter& filter : choose_filters()) {
     ++open_queries_;
@@ -111,7 +114,10 @@ void TraceJudge::check(const TraceFilter& filter, const scheduling::Trace& trace
     row.wafer = unmarked(row.wafer);
     const TrackedWafer* const wafer = wafers_.find(row.wafer);
     if (wafer != nullptr && !wafer->is_followed) continue;
-    const Expectation each = expected[row.wafer];
+    Expectation each = expected[row.wafer];
+    // The plant cannot know whether a wafer broke before or after the tracked-in tool started.
+    each.is_allowed |= row.jobs == 1 && scrapped_in_step_.contains(
+                                            {row.wafer, row.first_job.step, row.first_job.station});
     expected.erase(row.wafer);
     if (row.status + " in " + row.lot != whereabouts_[row.wafer]) {
       context_.fail("trace", "{} lists wafer {} as {} in {}, but it is {}", query, row.wafer,

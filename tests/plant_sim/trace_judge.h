@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "services/clients/scheduling/trace/api.h"
@@ -41,6 +42,8 @@ class TraceJudge {
   Floor& floor_;
   const WaferJudge& wafers_;
   std::map<std::string, std::string> whereabouts_;  ///< Such as "shipped in A-001", by wafer.
+  /// The wafer, step and station of each scrap during a step.
+  std::set<std::tuple<std::string, std::int64_t, std::string>> scrapped_in_step_;
   int open_queries_ = 0;
 };
 

@@ -8,6 +8,8 @@ import dataclasses
 WRITTEN = "written"
 #: The path is a valid input: the program must get as far as connecting to the tool.
 CONNECTS = "connects"
+#: The path can be opened: the program must get as far as the unknown lot L1, and leave the file as it was.
+REACHES_LOT = "reaches the lot"
 
 # Each table maps a kind of path to one of the outcomes above, or to a pattern for the cause in the error message.
 INPUT = {"folder": "is a folder|a directory", "missing": "no such file|does not exist", "empty": "is empty",
@@ -114,9 +116,10 @@ for command, files in (("cohort history plot", "P --file"), ("cohort history com
     ARGUMENT_CASES[f"{command} --save-layout"] = [Case(f"{command} {files} {{log}} --save-layout {{path}}", OUTPUT, 1 if files else 2)]
 for command in ("track-out", "correct"):
     line = f"cohort --config {{plant}} lots {command} L1 --step 1 --reason typo --values"
-    ARGUMENT_CASES[f"cohort lots {command} --values"] = [Case(line + " {path}", UNOPENABLE | only(INPUT, "empty"), 1)]
+    ARGUMENT_CASES[f"cohort lots {command} --values"] = [Case(line + " {path}", INPUT | {"binary": "a binary file"}, 1)]
     ARGUMENT_CASES[f"cohort lots {command} --layout"] = [Case(line + " {log} --layout {path}", INPUT, 1)]
-    ARGUMENT_CASES[f"cohort lots {command} --save-layout"] = [Case(line + " {log} --save-layout {path}", UNOPENABLE, 1)]
+    ARGUMENT_CASES[f"cohort lots {command} --save-layout"] = [Case(line + " {log} --save-layout {path}",
+                                                                   UNOPENABLE | dict.fromkeys(("empty", "binary"), REACHES_LOT), 1)]
 
 
 def default_case(argument):

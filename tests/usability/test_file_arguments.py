@@ -11,7 +11,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-from cases import ARGUMENT_CASES, CONNECTS, INPUT, WRITTEN, default_case, plant_file_cases
+from cases import ARGUMENT_CASES, CONNECTS, INPUT, REACHES_LOT, WRITTEN, default_case, plant_file_cases
 from discovery import discover
 
 TESTS = Path(__file__).resolve().parents[1]
@@ -68,6 +68,8 @@ def run_case(plant, tool, case, kind):
             return was_written(folder / path)
         if expected == CONNECTS:
             return bool(select.select([tool], [], [], 0)[0])
+        if expected == REACHES_LOT:
+            return "L1" in read(log) and (folder / path).read_bytes() == (BINARY if kind == "binary" else b"")
         return any(str(path) in line and re.search(expected, line, re.IGNORECASE) for line in read(log).split("\n"))
 
     must_exit = case.status is not None and expected not in (WRITTEN, CONNECTS)

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "services/catalog/text_list.h"
 #include "services/clients/scheduling/trace/api.h"
 #include "services/plant_book/types/lot.h"
 

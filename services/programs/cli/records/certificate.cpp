@@ -8,6 +8,7 @@
 #include <tuple>
 
 #include "services/programs/cli/words.h"
+#include "stations/model/step_spec.h"
 
 namespace cohort::cli {
 namespace {
