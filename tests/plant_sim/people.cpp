@@ -174,6 +174,8 @@ bool People::send(GeneratedCommand generated, Random random) {
     const bool is_edit = std::holds_alternative<dispatch::ChangeModel>(command);
     if ((is_edit && cluster_.book().recovery.is_paused) || !may_send(command)) return false;
   }
+  if (std::holds_alternative<dispatch::ChangeModel>(command))
+    context_.model_edited_at = context_.now();
   // The checkers must not take an option that the plant ignores for a waiver.
   dispatch::drop_later_options(command, cluster_.book().level);
   auto* const resolve = std::get_if<dispatch::ResolveLot>(&command);

@@ -1,8 +1,12 @@
 #include "tests/plant_sim/process_judge.h"
 
 namespace cohort::plant_sim {
-
 namespace {
+
+bool is_within_limits(const Reading& reading) {
+  return std::ranges::all_of(reading.sites,
+                             [&](double value) { return reading.quantity.is_within(value); });
+}
 
 /// Returns true if a person has decided to leave the wafer's present resist on it.
 bool is_strip_waived(const TrackedWafer& wafer) {
@@ -45,14 +49,17 @@ void ProcessJudge::on_completion(TrackedWafer& wafer) {
 
 /// A sample stands for all wafers of its box.
 void ProcessJudge::check_readings(TrackedWafer& wafer, const PhysicalJob& job) {
-  for (const Reading& reading : job.carrier_with(wafer.name).readings) {
-    const auto is_within = [&](double value) { return reading.quantity.is_within(value); };
-    if (std::ranges::all_of(reading.sites, is_within)) continue;
+  const Carrier& box = job.carrier_with(wafer.name);
+  for (const Reading& reading : box.readings) {
+    if (is_within_limits(reading)) continue;
     wafer.defects.push_back(
         {"result",
          fmt::format("has {} outside its limits at step {}", reading.quantity.name, job.job.step),
          job.sent_at,
-         {WaiverKind::kBadResult, WaiverKind::kMissingResult}});
+         {WaiverKind::kBadResult, WaiverKind::kMissingResult},
+         false,
+         nullptr,
+         &box});
   }
 }
 
@@ -83,6 +90,9 @@ void ProcessJudge::check_exposure(TrackedWafer& wafer, const PhysicalJob& job) {
 
 void ProcessJudge::check_defects(TrackedWafer& wafer) {
   for (const Defect& defect : std::exchange(wafer.defects, {})) {
+    // The operator takes the readings at the track-out, and an edit may have removed one by then.
+    const Carrier* const box = defect.measured_box;
+    if (box != nullptr && std::ranges::all_of(box->readings, is_within_limits)) continue;
     const PhysicalJob& job = *wafer.state.jobs.back();
     const auto is_given = [&](WaiverKind kind) { return wafer.has_waiver(kind, defect.since); };
     if (std::ranges::any_of(defect.waived_by, is_given)) {

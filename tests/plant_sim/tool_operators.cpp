@@ -235,8 +235,16 @@ void ToolOperators::send_track_in(const dispatch::TrackIn& command, const Lots& 
 dispatch::TrackOut ToolOperators::make_track_out(const Lot& lot, PhysicalJob* job) {
   const auto plan = values_to_enter(book(), lot);
   std::vector<Reading> readings = measure(context_.scenario.seed, lot, plan);
+  if (job != nullptr && job->is_manual && job->sent_at > context_.data_lost_at &&
+      job->sent_at - kClockTolerance <= context_.model_edited_at) {
+    // Nobody measures a quantity that an engineer has removed during the step.
+    std::erase_if(job->carriers.front().readings, [&plan](const Reading& reading) {
+      return std::ranges::none_of(
+          plan, [&](const auto& each) { return each.quantity.name == reading.quantity.name; });
+    });
+  }
   const auto& scraps = lot.genealogy.scraps;
-  if (job != nullptr && !scraps.empty() && scraps.back().history_size == history_size(lot)) {
+  if (job != nullptr && !scraps.empty() && scraps.back().step == lot.step) {
     for (Carrier& carrier : job->carriers) {
       if (carrier.lot != lot.id || carrier.wafers.size() <= lot.wafers.size()) continue;
       // The remaining wafers stand in for those that broke during the step.

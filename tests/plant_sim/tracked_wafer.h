@@ -45,8 +45,9 @@ struct Defect {
   std::string text;
   Duration since{0};  ///< Earlier waivers were given for something else.
   std::vector<WaiverKind> waived_by;
-  bool depends_on_route = false;         ///< True if an edit of the route can make it acceptable.
-  const PhysicalJob* bad_job = nullptr;  ///< Set if this job failed or skipped the wafer.
+  bool depends_on_route = false;          ///< True if an edit of the route can make it acceptable.
+  const PhysicalJob* bad_job = nullptr;   ///< Set if this job failed or skipped the wafer.
+  const Carrier* measured_box = nullptr;  ///< Set if a reading of this box is outside its limits.
 };
 
 struct TrackedWafer {

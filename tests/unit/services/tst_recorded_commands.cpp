@@ -21,6 +21,7 @@
 #include "services/running/operators/state.h"
 #include "services/running/scheduling/member/values.h"
 #include "services/running/scheduling/queries/answers.h"
+#include "services/running/scheduling/queries/command_basis.h"
 #include "unit/dispatch/manual_line.h"
 #include "unit/stations/mini_fab.h"
 
@@ -680,5 +681,4 @@ class TstRecordedCommands : public QObject {
 };
 
 QTEST_GUILESS_MAIN(TstRecordedCommands)
-#include "services/running/scheduling/queries/command_basis.h"
 #include "tst_recorded_commands.moc"

@@ -4,6 +4,7 @@
 
 #include "platform/config/output_file.h"
 #include "sensors/table/cell.h"
+#include "services/catalog/causes.h"
 #include "services/catalog/scanned_id.h"
 #include "services/clients/operators/local_reads.h"
 #include "services/programs/cli/arguments.h"
