@@ -222,6 +222,7 @@ std::string JobLedger::on_event(const ToolEvent& event, MonotonicTime now) {
     const bool is_ignored = attribution.match == Match::kUnnamed && !each.is_watched;
     if (is_ignored && !event.wafers.empty() && !each.values_before_end && !each.was_queued)
       each.may_have_lost_events = true;
+    each.has_dropped_reports |= is_ignored && !event.wafers.empty() && each.was_queued;
     // After either of these, the next unnamed event may belong to another run.
     const bool is_foreign_start = attribution.match == Match::kForeign && is_run_start(event);
     const bool may_have_ended =
@@ -264,7 +265,8 @@ void JobLedger::trim_unclaimed_values() {
 
 void JobLedger::discard_unnamed_values(Entry& entry) {
   if (COHORT_MUTANT("queued_job_takes_values")) return;
-  entry.tentative_values.clear();
+  for (const ToolEvent& each : std::exchange(entry.tentative_values, {}))
+    entry.has_dropped_reports |= !each.wafers.empty();
   std::erase_if(unclaimed_, [&](const UnclaimedEvent& each) {
     return is_measurement(each.event) && attribute(entry, each.event).match == Match::kUnnamed;
   });
@@ -405,6 +407,8 @@ void JobLedger::apply_wafers(Entry& entry, const ToolEvent& event, const Attribu
 void JobLedger::confirm_values(Entry& entry, bool is_running) {
   entry.was_queued = false;
   const std::vector<ToolEvent> events = std::exchange(entry.tentative_values, {});
+  // If the job has run between two polls, the dropped reports may have been its own.
+  if (std::exchange(entry.has_dropped_reports, false) && !is_running) entry.has_loss_sign = true;
   auto ends = std::ranges::count_if(events, is_run_change);
   if (!is_running && ends > 1) {
     entry.may_have_lost_events = true;  // Either run could be the job's.
@@ -438,6 +442,7 @@ void JobLedger::update_process_job(JobSnapshot& snapshot, bool is_current, Monot
     job.starts.clear();
     job.values_before_end.reset();
     job.tentative_values.clear();
+    job.has_dropped_reports = false;
     if (!std::exchange(job.details.values, {}).empty()) save(job);
   }
   if (!snapshot.is_queued) confirm_values(job, status.state == JobState::kRunning);

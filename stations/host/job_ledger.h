@@ -101,13 +101,15 @@ class JobLedger {
     /// True if the tool was known to have this job, and no event has been lost since.
     bool is_watched = false;
     bool may_have_lost_events = true;
-    bool has_loss_sign = false;  ///< True if on_loss_sign() was called during the job.
+    bool has_loss_sign = false;  ///< True if a sign of lost events was seen during the job.
     bool lacks_values = false;   ///< True if an event of the job had a missing or invalid value.
     bool was_queued = false;     ///< True until the process job is known to have begun.
     /// True if the job's lots were reported as complete while the job was last known to be queued.
     bool ended_while_queued = false;
     /// Unnamed measurements and ends, kept until the next status shows whether the job has begun.
     std::vector<ToolEvent> tentative_values;
+    /// True if unnamed wafer reports were dropped since the job was last known to be queued.
+    bool has_dropped_reports = false;
     bool was_busy = false;
     bool expects_start = false;  ///< True if an unnamed start event may be this job's own.
     std::set<std::pair<std::optional<ToolId>, std::uint8_t>> starts;  ///< By event ID and port.

@@ -289,6 +289,22 @@ class TstWaferEvidence : public QObject {
       QVERIFY2(key.empty() || warnings.front().contains("'" + key + "'"), text.c_str());
     }
   }
+
+  void reportsOfUnseenRun_doNotCountAsSkipped() {
+    test::ToolBench bench("events = [{ id = 1, means = 'job-started' }, " +
+                          wafer_event("result = 16") + "]");
+    bench.job.wafer_check = WaferCheck::kAll;
+    bench.replies["ProcessJob"] = {test::object_reply("J1", "PRJobState", 0)};
+    bench.start();
+    bench.replies["ProcessJob"] = {""};
+    bench.emit_event(1);
+    for (int wafer = 0; wafer < 2; ++wafer) bench.emit_event(5, {{16, "<U1 0>"}});
+    bench.emit_event(1);  // An operator's run begins before the tool answers a poll.
+    bench.replies["ProcessJob"] = {test::object_reply("J1", "PRJobState", 4)};
+    bench.wait(60);
+    QCOMPARE(format_outcomes(bench.end.value_or(JobStatus())),
+             "in doubt: slots 1, 3 (the tool's reports may have been lost)");
+  }
 };
 
 QTEST_GUILESS_MAIN(TstWaferEvidence)
