@@ -8,7 +8,7 @@ import dataclasses
 WRITTEN = "written"
 #: The path is a valid input: the program must get as far as connecting to the tool.
 CONNECTS = "connects"
-#: The path can be opened: the program must get as far as the unknown lot L1, and leave the file as it was.
+#: The path can be opened: the program must get as far as the unknown lot, and leave the file as it was.
 REACHES_LOT = "reaches the lot"
 
 # Each table maps a kind of path to one of the outcomes above, or to a pattern for the cause in the error message.
