@@ -82,6 +82,10 @@ struct Field {
   /// Name of the field that this one can replace, as a label replaces a step number. At most one of
   /// the two may be given. Forms offer only the other field.
   std::string_view replaces = {};
+  /// A few words for forms, such as the default or an example. Forms do not show `help`.
+  std::string_view hint = {};
+  /// True if most users leave the field empty, so that forms fold it away. Never set if required.
+  bool is_advanced = false;
 };
 
 /// How an interface offers a command.

@@ -21,25 +21,28 @@ Field slots_field(Presence presence) {
 }
 
 Field due_date_field(Presence presence) {
-  return {"due",
-          "--due",
-          "Due date",
-          "due date in a plant that runs in real time: 2027-01-15 for the end of that day, or "
-          "2027-01-15T14:00Z",
-          FieldType::kDate,
-          presence};
+  return with_hint(
+      {"due", "--due", "Due date",
+       "due date in a plant that runs in real time: 2027-01-15 for the end of that day, or "
+       "2027-01-15T14:00Z",
+       FieldType::kDate, presence},
+      "such as 2027-01-15");
 }
 
 Field box_field(Presence presence) {
-  return {"box", "--box", "Box", "ID on the label of the lot's box", FieldType::kNewName, presence};
+  return with_hint(
+      {"box", "--box", "Box", "ID on the label of the lot's box", FieldType::kNewName, presence},
+      "scan its label");
 }
 
 Field wafer_ids_field(Presence presence) {
-  return list_field("wafer_ids", "--wafer-id", "Wafer IDs",
-                    "ID of the wafer in a slot, as SLOT=ID; repeat for each wafer", presence);
+  return with_hint(
+      list_field("wafer_ids", "--wafer-id", "Wafer IDs",
+                 "ID of the wafer in a slot, as SLOT=ID; repeat for each wafer", presence),
+      "SLOT=ID, one per line");
 }
 
-void describe_starts(Table& table) {
+void describe_start(Table& table) {
   table.push_back(
       {.name = "lots start",
        .alias = "release",
@@ -50,35 +53,47 @@ void describe_starts(Table& table) {
        .title = "Start lots of {product}",
        .effect = "New lots are queued for their first step.",
        .done = "started:",
-       .fields = {name_field("product", "PRODUCT", "Product", "the product, for example Pa",
-                             Target::kProduct),
-                  integer_field("count", "--count", "Lots", "number of lots (default 1)",
-                                kMaxLotsPerStart),
-                  {"lot", "--lot", "Lot name",
-                   "lot name, when starting a single lot (default: generated)", FieldType::kNewName,
-                   Presence::kOptional, Target::kLot},
-                  priority_field(Presence::kOptional),
-                  integer_field("wafers", "--wafers", "Wafers",
-                                "number of wafers in each lot (default 25)", kMaxWafers),
-                  {"due_in_ms", "--due-in", "Due in",
-                   "plant time until the lots are due; negative if overdue (default: the product's "
-                   "cycle time)",
-                   FieldType::kDuration},
-                  due_date_field(Presence::kOptional),
-                  step_field("First step", "first step, if the earlier steps were done elsewhere",
-                             Presence::kOptional),
-                  operation_field(),
-                  box_field(Presence::kOptional),
-                  wafer_ids_field(Presence::kOptional),
-                  attributes_field(Presence::kOptional),
-                  {"at", "--at", "Actual time",
-                   "actual start, for a late entry: 14:30 (today) or 2027-01-15 14:30",
-                   FieldType::kEventTime},
-                  optional_reason_field("reason for a late entry; required with the actual time")},
+       .fields =
+           {name_field("product", "PRODUCT", "Product", "the product, for example Pa",
+                       Target::kProduct),
+            advanced(with_hint(integer_field("count", "--count", "Lots",
+                                             "number of lots (default 1)", kMaxLotsPerStart),
+                               "default: 1")),
+            with_hint({"lot", "--lot", "Lot name",
+                       "lot name, when starting a single lot (default: generated)",
+                       FieldType::kNewName, Presence::kOptional, Target::kLot},
+                      "default: generated"),
+            priority_field(Presence::kOptional),
+            with_hint(integer_field("wafers", "--wafers", "Wafers",
+                                    "number of wafers in each lot (default 25)", kMaxWafers),
+                      "default: a full lot"),
+            advanced(with_hint(
+                {"due_in_ms", "--due-in", "Due in",
+                 "plant time until the lots are due; negative if overdue (default: the product's "
+                 "cycle time)",
+                 FieldType::kDuration},
+                "such as 36h or 5d")),
+            due_date_field(Presence::kOptional),
+            advanced(step_field("First step",
+                                "first step, if the earlier steps were done elsewhere",
+                                Presence::kOptional)),
+            operation_field(), box_field(Presence::kOptional),
+            advanced(wafer_ids_field(Presence::kOptional)),
+            advanced(attributes_field(Presence::kOptional)),
+            advanced(with_hint({"at", "--at", "Actual time",
+                                "actual start, for a late entry: 14:30 (today) or 2027-01-15 14:30",
+                                FieldType::kEventTime},
+                               kTimeHint)),
+            advanced(with_hint(
+                optional_reason_field("reason for a late entry; required with the actual time"),
+                "needed with an actual time"))},
        .console = Form::kCustom,
        .action = 3,
        .route = "lots",
        .operation = "createLot"});
+}
+
+void describe_other_starts(Table& table) {
   // The message that `lots start` sends if it has options (scheduling::kStartCommand).
   table.push_back({.name = "lots start-with-options",
                    .message = "start",
@@ -117,9 +132,11 @@ void describe_holds(Table& table) {
                  "released.",
        .done = "hold done: {lot}",
        .fields = {lot_field(), reason_field(),
-                  checked_by_service(step_field(
-                      "Effective", "hold the lot when it reaches this step (default: now)",
-                      Presence::kOptional)),
+                  advanced(with_hint(
+                      checked_by_service(step_field(
+                          "Effective", "hold the lot when it reaches this step (default: now)",
+                          Presence::kOptional)),
+                      "default: now")),
                   operation_field()},
        .console = Form::kCustom,
        .action = 4,
@@ -176,9 +193,9 @@ void describe_ids(Table& table) {
        .effect = "The IDs are used in scans, lists and travelers. The history records the change.",
        .done = "IDs set: {lot}",
        .fields = {lot_field(), box_field(Presence::kAnyOf), wafer_ids_field(Presence::kAnyOf),
-                  flag_field("clear_box", "--clear-box", "No box",
-                             "remove the box ID, so that another lot can use the box",
-                             Presence::kAnyOf),
+                  advanced(flag_field("clear_box", "--clear-box", "No box",
+                                      "remove the box ID, so that another lot can use the box",
+                                      Presence::kAnyOf)),
                   optional_reason_field("reason, for the lot history and the audit trail")},
        .action = 57,
        .route = "lots/{lot}/label",
@@ -207,10 +224,11 @@ void describe_resolve(Table& table) {
                   flag_field("done", "--done", "Done", "the step was completed", Presence::kOneOf),
                   flag_field("not_done", "--not-done", "Not done",
                              "the step was not run; dispatch it again", Presence::kOneOf),
-                  {"at", "--at", "Found in", "the lot was in transit and is now in this area",
-                   FieldType::kName, Presence::kOneOf, Target::kArea},
+                  advanced({"at", "--at", "Found in",
+                            "the lot was in transit and is now in this area", FieldType::kName,
+                            Presence::kOneOf, Target::kArea}),
                   reason_field("who verified the outcome, and how"),
-                  slots_field(Presence::kOptional)},
+                  advanced(slots_field(Presence::kOptional))},
        .console = Form::kCustom,
        .action = 16,
        .route = "lots/{lot}/resolve",
@@ -232,8 +250,9 @@ void describe_route_changes(Table& table) {
                       "Rework from",
                       "the first step to repeat, or the first step of the rework route")),
                   operation_field(), reason_field(),
-                  flag_field("bypass_rework_route", "--bypass-rework-route", "Bypass rework route",
-                             "repeat the steps of a rework loop without running its rework route")},
+                  advanced(flag_field(
+                      "bypass_rework_route", "--bypass-rework-route", "Bypass rework route",
+                      "repeat the steps of a rework loop without running its rework route"))},
        .console = Form::kCustom,
        .action = 15,
        .route = "lots/{lot}/rework",
@@ -254,8 +273,9 @@ void describe_route_changes(Table& table) {
                                     "step of the current route at which the lot continues",
                                     kMaxStep + 1, Presence::kRequired)),
                   operation_field(), reason_field(),
-                  flag_field("lift_restrictions", "--lift-restrictions", "Lift restrictions",
-                             "allow the change to end a running queue time, wait or dedication")},
+                  advanced(flag_field(
+                      "lift_restrictions", "--lift-restrictions", "Lift restrictions",
+                      "allow the change to end a running queue time, wait or dedication"))},
        .action = 30,
        .route = "lots/{lot}/change-route",
        .operation = "changeRoute"});
@@ -277,8 +297,9 @@ void describe_route_update(Table& table) {
             flag_field(
                 "new_masks", "--new-masks", "New masks",
                 "also move the lots that were patterned with masks that have since been replaced"),
-            flag_field("lift_restrictions", "--lift-restrictions", "Lift restrictions",
-                       "allow the change to end a running queue time, wait or dedication")},
+            advanced(
+                flag_field("lift_restrictions", "--lift-restrictions", "Lift restrictions",
+                           "allow the change to end a running queue time, wait or dedication"))},
        .action = 64,
        .route = "update-routes",
        .operation = "updateRoutes"});
@@ -296,36 +317,43 @@ void describe_route_edit(Table& table) {
        .effect =
            "The lot will get a private route. The plant file and other lots are not affected.",
        .done = "route edited: {lot}",
-       .fields = {lot_field(),
-                  choice_field(
-                      "edit", "EDIT", "Edit",
-                      "replace, insert-before, insert-after, or rework: run the new steps, "
-                      "then go back to the given step",
-                      {"replace", "insert-before", "insert-after", "rework"}),
-                  step_field("Step", "the step to replace, to insert next to, or to go back to"),
-                  operation_field(),
-                  list_field("recipes", "--recipe", "Recipes",
-                             "recipe of a new step, from the plant file; repeat for each step"),
-                  list_field("copies", "--copy", "Copy of operations",
-                             "operation label, or step such as S12, to copy with its instructions, "
-                             "materials and limits; repeat for each step"),
-                  {"variant", "--variant", "Variant",
-                   "name for running the recipe with other settings, at a manual tool",
-                   FieldType::kNewName},
-                  {"label", "--label", "Label", "operation label of an inserted step",
-                   FieldType::kNewName},
-                  {"instructions", "--instructions", "Instructions",
-                   "instructions for the operator"},
-                  list_field("measures", "--measure", "Measurements",
-                             "NAME=LOW..HIGH or NAME=pass/fail, optionally followed by ,unit=U "
-                             ",target=X ,wafers=N and ,sites=N; repeat for each quantity"),
-                  list_field("materials", "--material", "Materials",
-                             "material whose batch ID the operator must give; repeat for each one"),
-                  {"mask", "--mask", "Mask", "mask of the step", FieldType::kNewName},
-                  reason_field("reason, for the lot history and the audit trail"),
-                  flag_field("lift_restrictions", "--lift-restrictions", "Lift restrictions",
-                             "allow the edit to end a dedication, drop a measurement or bypass a "
-                             "rework route")},
+       .fields =
+           {lot_field(),
+            choice_field("edit", "EDIT", "Edit",
+                         "replace, insert-before, insert-after, or rework: run the new steps, "
+                         "then go back to the given step",
+                         {"replace", "insert-before", "insert-after", "rework"}),
+            step_field("Step", "the step to replace, to insert next to, or to go back to"),
+            operation_field(),
+            with_hint(list_field("recipes", "--recipe", "Recipes",
+                                 "recipe of a new step, from the plant file; repeat for each step"),
+                      "one per line"),
+            with_hint(
+                list_field("copies", "--copy", "Copy of operations",
+                           "operation label, or step such as S12, to copy with its instructions, "
+                           "materials and limits; repeat for each step"),
+                "one label per line"),
+            advanced({"variant", "--variant", "Variant",
+                      "name for running the recipe with other settings, at a manual tool",
+                      FieldType::kNewName}),
+            advanced({"label", "--label", "Label", "operation label of an inserted step",
+                      FieldType::kNewName}),
+            {"instructions", "--instructions", "Instructions", "instructions for the operator"},
+            advanced(with_hint(
+                list_field("measures", "--measure", "Measurements",
+                           "NAME=LOW..HIGH or NAME=pass/fail, optionally followed by ,unit=U "
+                           ",target=X ,wafers=N and ,sites=N; repeat for each quantity"),
+                "NAME=LOW..HIGH, one per line")),
+            advanced(with_hint(
+                list_field("materials", "--material", "Materials",
+                           "material whose batch ID the operator must give; repeat for each one"),
+                "one per line")),
+            advanced({"mask", "--mask", "Mask", "mask of the step", FieldType::kNewName}),
+            reason_field("reason, for the lot history and the audit trail"),
+            advanced(
+                flag_field("lift_restrictions", "--lift-restrictions", "Lift restrictions",
+                           "allow the edit to end a dedication, drop a measurement or bypass a "
+                           "rework route"))},
        .action = 58,
        .route = "lots/{lot}/edit-route",
        .operation = "editRoute"});
@@ -340,12 +368,12 @@ void describe_dispatch_controls(Table& table) {
                    .title = "Change priority of lot {lot}",
                    .effect = "Hot lots are dispatched before normal lots at every step.",
                    .done = "expedite done: {lot}",
-                   .fields = {lot_field(),
-                              priority_field(Presence::kAnyOf),
-                              {"due_in_ms", "--due-in", "Due in", "plant time until the lot is due",
-                               FieldType::kDuration, Presence::kAnyOf},
-                              due_date_field(Presence::kAnyOf),
-                              optional_reason_field()},
+                   .fields = {lot_field(), priority_field(Presence::kAnyOf),
+                              advanced(with_hint({"due_in_ms", "--due-in", "Due in",
+                                                  "plant time until the lot is due",
+                                                  FieldType::kDuration, Presence::kAnyOf},
+                                                 "such as 36h or 5d")),
+                              due_date_field(Presence::kAnyOf), optional_reason_field()},
                    .console = Form::kCustom,
                    .action = 14,
                    .route = "lots/{lot}/expedite",
@@ -449,27 +477,28 @@ void describe_step_overrides(Table& table) {
 }
 
 void describe_genealogy(Table& table) {
-  table.push_back(
-      {.name = "lots split",
-       .message = "split",
-       .target = Target::kLot,
-       .roles = Role::kOperator,
-       .summary = "Split wafers off into a new lot",
-       .title = "Split lot {lot}",
-       .effect = "The wafers will form a new lot that inherits this lot's history.",
-       .done = "split done: {lot}",
-       .fields = {lot_field(),
-                  checked_by_service(
-                      integer_field("wafers", "--wafers", "Wafers (from last slot)",
-                                    "number of wafers to split off, starting from the last slot",
-                                    kMaxWafers, Presence::kOneOf)),
-                  slots_field(Presence::kOneOf),
-                  {"child", "--child", "New lot", "name of the new lot (default: generated)",
-                   FieldType::kNewName, Presence::kOptional, Target::kLot},
-                  reason_field()},
-       .action = 17,
-       .route = "lots/{lot}/split",
-       .operation = "splitLot"});
+  table.push_back({.name = "lots split",
+                   .message = "split",
+                   .target = Target::kLot,
+                   .roles = Role::kOperator,
+                   .summary = "Split wafers off into a new lot",
+                   .title = "Split lot {lot}",
+                   .effect = "The wafers will form a new lot that inherits this lot's history.",
+                   .done = "split done: {lot}",
+                   .fields = {lot_field(),
+                              advanced(checked_by_service(integer_field(
+                                  "wafers", "--wafers", "Wafers (from last slot)",
+                                  "number of wafers to split off, starting from the last slot",
+                                  kMaxWafers, Presence::kOneOf))),
+                              slots_field(Presence::kOneOf),
+                              with_hint({"child", "--child", "New lot",
+                                         "name of the new lot (default: generated)",
+                                         FieldType::kNewName, Presence::kOptional, Target::kLot},
+                                        "default: generated"),
+                              reason_field()},
+                   .action = 17,
+                   .route = "lots/{lot}/split",
+                   .operation = "splitLot"});
   table.push_back(
       {.name = "lots merge",
        .message = "merge",
@@ -486,29 +515,31 @@ void describe_genealogy(Table& table) {
        .action = 18,
        .route = "lots/{lot}/merge",
        .operation = "mergeLot"});
-  table.push_back(
-      {.name = "lots scrap",
-       .message = "scrap",
-       .target = Target::kLot,
-       .roles = Role::kEngineer,
-       .summary = "Scrap some or all of a lot's wafers",
-       .title = "Scrap wafers of lot {lot}",
-       .effect = "Scrapping cannot be undone.",
-       .done = "scrap done: {lot}",
-       .fields = {lot_field(),
-                  checked_by_service(integer_field("wafers", "--wafers", "Wafers (from last slot)",
-                                                   "number of wafers (default: all)", kMaxWafers)),
-                  slots_field(Presence::kOptional), reason_field()},
-       .console = Form::kCustom,
-       .action = 19,
-       .route = "lots/{lot}/scrap",
-       .operation = "scrapLot"});
+  table.push_back({.name = "lots scrap",
+                   .message = "scrap",
+                   .target = Target::kLot,
+                   .roles = Role::kEngineer,
+                   .summary = "Scrap some or all of a lot's wafers",
+                   .title = "Scrap wafers of lot {lot}",
+                   .effect = "Scrapping cannot be undone.",
+                   .done = "scrap done: {lot}",
+                   .fields = {lot_field(),
+                              advanced(checked_by_service(
+                                  integer_field("wafers", "--wafers", "Wafers (from last slot)",
+                                                "number of wafers (default: all)", kMaxWafers))),
+                              with_hint(slots_field(Presence::kOptional), "default: all wafers"),
+                              reason_field()},
+                   .console = Form::kCustom,
+                   .action = 19,
+                   .route = "lots/{lot}/scrap",
+                   .operation = "scrapLot"});
 }
 
 }  // namespace
 
 void describe_lot_commands(Table& table) {
-  describe_starts(table);
+  describe_start(table);
+  describe_other_starts(table);
   describe_holds(table);
   describe_comment(table);
   describe_ids(table);

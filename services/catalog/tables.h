@@ -25,6 +25,8 @@ inline constexpr std::int64_t kMaxWafers = 25;
 inline constexpr std::int64_t kMaxLotsPerStart = 1'000;
 inline constexpr std::int64_t kMaxShelveMinutes = 720;
 
+inline constexpr std::string_view kTimeHint = "14:30 or 2027-01-15 14:30";
+
 inline constexpr std::int64_t kNoLimit = std::numeric_limits<std::int64_t>::max();
 inline constexpr Roles kOperatorOrMaintainer = Role::kOperator | Role::kMaintainer;
 
@@ -90,8 +92,10 @@ inline Field list_field(std::string_view name, std::string_view option, std::str
 }
 
 inline Field attributes_field(Presence presence) {
-  return list_field("attributes", "--attribute", "Attributes",
-                    "KEY=VALUE, such as customer=Acme; repeat for each attribute", presence);
+  Field field = list_field("attributes", "--attribute", "Attributes",
+                           "KEY=VALUE, such as customer=Acme; repeat for each attribute", presence);
+  field.hint = "customer=Acme, one per line";
+  return field;
 }
 
 inline Field integer_field(std::string_view name, std::string_view option, std::string_view label,
@@ -110,6 +114,17 @@ inline Field choice_field(std::string_view name, std::string_view option, std::s
           .type = FieldType::kChoice,
           .presence = presence,
           .choices = std::move(choices)};
+}
+
+inline Field with_hint(Field field, std::string_view hint) {
+  field.hint = hint;
+  return field;
+}
+
+/// Returns the field with Field::is_advanced set.
+inline Field advanced(Field field) {
+  field.is_advanced = true;
+  return field;
 }
 
 /// Returns the field with Field::is_checked_by_service set.

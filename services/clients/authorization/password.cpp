@@ -17,7 +17,7 @@ constexpr std::uint32_t kLanes = 1;
 
 }  // namespace
 
-Result<Seal> password_seal(std::string_view password, ByteView salt) {
+Result<Bytes> password_secret(std::string_view password, ByteView salt) {
   if (password.size() > kPasswordBytesMost || salt.size() != kSaltBytes) {
     return make_error(
         Errc::kInvalidArgument,
@@ -28,7 +28,13 @@ Result<Seal> password_seal(std::string_view password, ByteView salt) {
   const int code = argon2id_hash_raw(kPasses, kMemoryKib, kLanes, password.data(), password.size(),
                                      salt.data(), salt.size(), secret.data(), secret.size());
   if (code != ARGON2_OK) return make_error(Errc::kIo, argon2_error_message(code));
-  return Seal(secret);
+  return secret;
+}
+
+Result<Seal> password_seal(std::string_view password, ByteView salt) {
+  return password_secret(password, salt).transform([](const Bytes& secret) {
+    return Seal(secret);
+  });
 }
 
 Bytes random_bytes(std::size_t count) {

@@ -17,6 +17,9 @@ inline constexpr std::size_t kPasswordBytesMost = 256;
 /// salt), kIo (no memory for it). Blocks: some 20 ms of computing, in 19 MiB.
 Result<Seal> password_seal(std::string_view password, ByteView salt);
 
+/// Returns the secret from which password_seal() makes its seal, with the same errors and cost.
+Result<Bytes> password_secret(std::string_view password, ByteView salt);
+
 /// From the system's source of secrets.
 Bytes random_bytes(std::size_t count);
 

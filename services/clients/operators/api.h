@@ -235,6 +235,10 @@ task::Task<std::optional<Result<client::Message>>> command(client::Process& proc
 task::Task<Result<LogIn>> log_in(client::Process& process, std::string user, std::string password,
                                  Seal session, WallTime now);
 
+/// Logs in with the result of password_seal(), so that the caller can hash the password elsewhere.
+task::Task<Result<LogIn>> log_in_with_key(client::Process& process, std::string user, Seal key,
+                                          Seal session, WallTime now);
+
 /// Sends a user-management command. Errors: as for command(), and kUnknownGroup.
 task::Task<Result<client::Message>> give(client::Process& process, AccountCommand command,
                                          Person person);

@@ -102,9 +102,14 @@ task::Task<Result<LogIn>> log_in(client::Process& process, std::string user, std
   if (!known) co_return std::unexpected(known.error());
   const Result<Seal> seal = password_seal(password, known->salt);
   if (!seal) co_return std::unexpected(seal.error());
+  co_return co_await log_in_with_key(process, std::move(user), *seal, std::move(session), now);
+}
+
+task::Task<Result<LogIn>> log_in_with_key(client::Process& process, std::string user, Seal key,
+                                          Seal session, WallTime now) {
   client::Message body;
   body.set("session", session.key()).set("serial", now.ns);
-  client::Message envelope = seal->close(body);
+  client::Message envelope = key.close(body);
   envelope.set("user", user);
   const Result<client::GroupView> view = co_await find_service(process, kGroup);
   if (!view) co_return std::unexpected(view.error());

@@ -134,6 +134,7 @@ struct LotStep : QueuedLot {
   /// The step's planned duration, if it would now end far earlier or later than that.
   std::optional<std::int64_t> missed_plan_ms;
   bool track_out_resolves = false;  ///< True if the track-out must say that it resolves the step.
+  std::int64_t planned_ms = 0;      ///< The step's planned duration; zero if unknown.
 
   static void fields(auto& io, auto& x) {
     QueuedLot::fields(io, x);
@@ -146,6 +147,7 @@ struct LotStep : QueuedLot {
     io("started_ms", x.started_ms), io("ended_ms", x.ended_ms), io("void_values", x.void_values);
     io("missed_plan_ms", x.missed_plan_ms);
     io.unless_default("track_out_resolves", x.track_out_resolves);
+    io.unless_default("planned_ms", x.planned_ms);
   }
 };
 

@@ -233,6 +233,7 @@ void add_open_step(const Book& book, const Lot& lot, LotStep& answer) {
 
 /// Adds what the lot's next step asks for. Requires: has_step_left().
 void add_step_requirements(const Book& book, const Lot& lot, LotStep& answer) {
+  answer.planned_ms = book.recipe_of(lot).process_ms;
   answer.next_step = describe_next_step(book, lot).value_or(NextStepRow());
   answer.max_batch_lots =
       static_cast<std::int64_t>(dispatch::max_batch_size(book, book.recipe_of(lot)));
