@@ -32,9 +32,9 @@ Result<Bytes> password_secret(std::string_view password, ByteView salt) {
 }
 
 Result<Seal> password_seal(std::string_view password, ByteView salt) {
-  return password_secret(password, salt).transform([](const Bytes& secret) {
-    return Seal(secret);
-  });
+  const Result<Bytes> secret = password_secret(password, salt);
+  if (!secret) return std::unexpected(secret.error());
+  return Seal(*secret);
 }
 
 Bytes random_bytes(std::size_t count) {
