@@ -8,5 +8,5 @@ programs=$project/build/$preset/bin
 # shellcheck disable=SC2034
 build=("$project/deploy/build" --preset "$preset" plant)
 
-# Succeeds if the plant file $1 names a gateway. Gateways take long to build, and few plants run them.
-needs_gateways() { grep -qsE -- '-gateway|alarm-notification|history-forwarding' "$1"; }
+# Succeeds if the plant file $1 names a gateway other than the browser terminal's. They take long to build, and few plants run them.
+needs_gateways() { grep -qsE -- '(history|mqtt|workstation)-gateway|alarm-notification|history-forwarding' "$1"; }

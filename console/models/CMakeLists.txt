@@ -92,8 +92,8 @@ cohort_add_library(console_models
     feed/window_source.cpp
     feed/plant_source.h
     CUT shell/area_filter.cpp equipment/family_rows.cpp equipment/tool_rows.cpp incidents/annunciator.cpp news/latest_news.cpp
-    CUT operate/operate_commands.cpp operate/operate_scans.cpp operate/operate_session.cpp operate/operate_text.cpp operate/step_entries.cpp operate/tool_queue_rows.cpp operate/value_sheet.cpp
+    CUT operate/operate_session.cpp operate/tool_queue_rows.cpp
     CUT disposition/disposition.cpp lots/wafer_history.cpp operations/command_batch.cpp operations/lot_batches.cpp
-  DEPS base calendar catalog replies table_files
+  DEPS base calendar catalog operate replies table_files
   EXTERNAL Qt6::Core)
 target_link_libraries(cohort_console_models PUBLIC cohort_console_options)

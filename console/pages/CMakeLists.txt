@@ -86,6 +86,6 @@ cohort_add_library(console_pages
     CUT shift/shift_page.cpp
     CUT charts/charts_page.cpp charts/control_chart_view.cpp charts/charts_page_review.cpp charts/run_pane.cpp
     commands/batch_dialog.cpp commands/lot_list_dialog.cpp commands/recall_dialog.cpp common/slot_map.cpp lots/wafer_history_view.cpp
-    CUT operate/operate_page.cpp operate/operate_panels.cpp operate/step_form.cpp operate/touch_widgets.cpp
+    CUT operate/operate_page.cpp operate/user_panel.cpp operate/control_panel.cpp operate/touch_widgets.cpp
   DEPS console_models base catalog
   EXTERNAL Qt6::Widgets)

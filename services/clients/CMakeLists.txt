@@ -26,6 +26,9 @@ cohort_add_library(services_protocols LAYER services
 
 add_subdirectory(charts)
 add_subdirectory(commands)
+add_subdirectory(operate)
+add_subdirectory(result_file)
+add_subdirectory(traveler)
 add_subdirectory(retention)
 add_subdirectory(playback)
 add_subdirectory(shift)

@@ -24,7 +24,7 @@ class OperatorHands {
   }
 
   OperatePage& page() const { return *window_.findChild<OperatePage*>(); }
-  QString message() const { return page().message().text; }
+  QString message() const { return page().message(); }
   bool says(const char* text) const { return message().contains(QString::fromUtf8(text)); }
   QString focusName() const { return window_.focusWidget()->accessibleName(); }
 

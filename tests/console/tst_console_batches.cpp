@@ -11,12 +11,12 @@
 #include "console/models/lots/lot_tables.h"
 #include "console/models/lots/route_progress.h"
 #include "console/models/lots/wafer_history.h"
-#include "console/models/operate/value_sheet.h"
 #include "console/models/operations/lot_batches.h"
 #include "console/pages/commands/batch_dialog.h"
 #include "console/pages/common/data_table.h"
 #include "console/pages/common/slot_map.h"
 #include "console/window_fixture.h"
+#include "services/clients/operate/value_sheet.h"
 #include "stations/model/step_spec.h"
 #include "stations/wafer_outcome.h"
 
@@ -308,7 +308,8 @@ class TstConsoleBatches : public QObject {
     const QList<TableRow> rows = waferValueRows(step, {});
     QCOMPARE(rows.size(), 1);
     QCOMPARE(rows.first().cells.at(1).text, "W2");
-    QVERIFY(isPassFail({.unit = std::string(cohort::stations::kPassFailUnit)}));
+    QVERIFY(cohort::services::operate::is_pass_fail(
+        {.unit = std::string(cohort::stations::kPassFailUnit)}));
   }
 
   void omittedValues_areFetchedForTheSelectedStep() {

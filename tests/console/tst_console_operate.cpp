@@ -5,8 +5,6 @@
 
 #include "console/models/lots/route_progress.h"
 #include "console/models/news/news_text.h"
-#include "console/models/operate/operate_text.h"
-#include "console/models/operate/value_sheet.h"
 #include "console/operator_hands.h"
 #include "console/pages/common/click_guard.h"
 #include "console/pages/style/theme.h"
@@ -127,39 +125,6 @@ class TstConsoleOperate : public QObject {
  private slots:
   void initTestCase() { applyTheme(*qApp, false); }
 
-  void numbers_mayHaveADecimalComma_andNothingElse() {
-    QCOMPARE(parseTypedNumber(u(" 10,5 ")).value_or(0), 10.5);
-    QCOMPARE(parseTypedNumber(u("-1.5e3")).value_or(0), -1500.0);
-    for (const char* text : {"", "1,800.5", "1 800", "2649-01", "nan", "inf", "1e200", "10 nm"}) {
-      QVERIFY2(!parseTypedNumber(u(text)), text);
-    }
-  }
-
-  void sampledValue_needsItsWafers_andSendsOnlyThose() {
-    ValueSheet sheet;
-    sheet.setPlan({thickness(1, 2)}, {{1, {}}, {6, {}}});
-    QVERIFY(sheet.missing().startsWith(u"Tap the slot"));
-    sheet.setText({u("t"), 1, 1}, u("99"));
-    sheet.toggleWafer(u("t"), 6);
-    sheet.setText({u("t"), 6, 1}, u("11"));
-    QCOMPARE(sheet.missing(), u("Tap the cell of t for slot 6, site 2, and type its value."));
-    QCOMPARE(sheet.countViolations(), 0);
-    sheet.setText({u("t"), 6, 2}, u("11,01"));
-    QCOMPARE(sheet.missing(), QString());
-    QCOMPARE(sheet.countViolations(), 1);
-    QCOMPARE(sheet.items(), QStringList{u("t@6=11,11.01")});
-  }
-
-  void anyNumberOfSites_growsByALine_andAllowsNoGap() {
-    ValueSheet sheet;
-    sheet.setPlan({thickness(1, 0)}, {{1, {}}});
-    sheet.setText({u("t"), 1, 1}, u("1"));
-    QCOMPARE(sheet.items(), QStringList{u("t@1=1")});
-    sheet.setText({u("t"), 1, 5}, u("5"));
-    QCOMPARE(sheet.siteCount(thickness(1, 0), 1), 10);
-    QVERIFY(sheet.missing().contains(u"t for slot 1, site 2"));
-  }
-
   void scannerKeys_neverSendACommand() {
     Terminal terminal;
     QVERIFY(terminal.hands.canTap("Track in"));
@@ -198,6 +163,7 @@ class TstConsoleOperate : public QObject {
     terminal.setLinked(true);
     terminal.reply(CommandPhase::kOutcomeUnknown);
     QVERIFY(!terminal.hands.canTap("Track in"));
+    terminal.pass(ClickGuard::kSettleMs);
     terminal.hands.tap("Send again");
     terminal.pass(1'000);
     QVERIFY(terminal.hands.says("waiting for the reply"));
@@ -377,6 +343,7 @@ class TstConsoleOperate : public QObject {
     lot.next_step.awaits_track_out = lot.is_unresolved = true;
     lot.ended_ms = kMinuteMs;
     terminal.pass(1'000);
+    terminal.pass(ClickGuard::kSettleMs);
     hands.tap<QLineEdit>("t, slot 4, site 2");
     terminal.enter("10,2");
     hands.tap("Track out");
@@ -406,6 +373,7 @@ class TstConsoleOperate : public QObject {
     terminal.lot.can_track_in = false;
     terminal.lot.next_step.awaits_track_out = terminal.lot.is_unresolved = true;
     terminal.pass(1'000);
+    terminal.pass(ClickGuard::kSettleMs);
     QVERIFY(!terminal.hands.canTap("Track out"));
     terminal.hands.tap("Now");
     terminal.hands.tap("Track out");
@@ -474,8 +442,8 @@ class TstConsoleOperate : public QObject {
     terminal.pass(1'000);
     QVERIFY(terminal.hands.says("on hold: scratch"));
     terminal.data.station->queue = {terminal.lot};
-    const OperateRow row = queueRows(PlantState(), *terminal.data.station, Zone::kUtc).first();
-    QCOMPARE(row.status + row.note, u("ON HOLDscratch"));
+    const operate::Row row = operate::queue_rows(*terminal.data.station, {}).front();
+    QCOMPARE(row.status + row.note, "ON HOLDscratch");
   }
 
   void verdicts_areInSlotOrder_andApart() {

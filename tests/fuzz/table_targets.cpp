@@ -8,8 +8,8 @@
 #include "sensors/import/import_plan.h"
 #include "sensors/import/layout.h"
 #include "sensors/table/line_reader.h"
+#include "services/clients/result_file/result_file.h"
 #include "services/planning/plant_sheets/converter.h"
-#include "services/programs/cli/records/result_file.h"
 #include "services/programs/cli/wip/wip_sheet.h"
 #include "unit/table_files/sample_workbook.h"
 
@@ -206,9 +206,9 @@ void read_results(ByteView bytes) {
   lot.next_step = {.values = {{"film", "nm"}}, .awaits_track_out = true};
   for (const sensors::Layout& layout :
        {sensors::Layout(), {{"name-column", {"A"}}}, {{"column", {"film=B,C"}}}}) {
-    const auto results = cli::read_result_file(*file, layout, lot);
+    const auto results = services::results::read_result_file(*file, layout, lot);
     if (!results) require(!results.error().text.empty(), "a refusal without a reason");
-    for (const auto& entry : results.value_or(cli::FileResults()).entries)
+    for (const auto& entry : results.value_or(services::results::FileResults()).entries)
       require(entry.slot >= 0 && entry.slot <= 2 && !entry.values.empty(), "values for no wafer");
   }
 }

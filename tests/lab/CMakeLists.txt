@@ -162,6 +162,13 @@ cohort_add_test(tst_console_operator LABEL lab GUI SOURCES console/tst_console_o
   DEPS config console_bridge console_pages console_models lab_plant TIMEOUT 300)
 add_dependencies(tst_console_operator cohortd cohort cohort-news cohort-scheduling cohort-alarms cohort-operators)
 
+# One table of operator's jobs, in the console and in a browser.
+cohort_add_test(tst_console_scenarios LABEL lab GUI SOURCES terminal/tst_console_scenarios.cpp
+  DEPS config console_bridge console_pages console_models lab_plant TIMEOUT 300)
+add_dependencies(tst_console_scenarios cohort-line cohort-false-clock)
+add_test(NAME browser_terminal COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/terminal/test_terminal.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+set_tests_properties(browser_terminal PROPERTIES LABELS lab TIMEOUT 600)
+
 # A scripted operator on the example line.
 add_test(NAME pilot_line COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_pilot_line.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 add_test(NAME lot_records COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_lot_records.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})

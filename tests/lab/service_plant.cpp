@@ -52,7 +52,7 @@ ServicePlant::ServicePlant(const std::string& tables, const std::vector<std::str
         "[[stations]]\nname = \"{}\"\nfamily = \"{}\"\naddress = \"127.0.0.1\"\nport = {}\n", name,
         family, ports_[name]);
   }
-  write_plant_file(station_tables + fab.tables + tables, /*clock_factor=*/60);
+  write_plant_file(station_tables + fab.tables + tables, fab.clock_factor);
   for (int site = 1; site <= kSites; ++site) {
     launch("cohortd", site);
     if (!until([&] { return std::filesystem::exists(site_path(site, "cohortd.sock")); })) {

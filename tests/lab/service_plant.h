@@ -17,6 +17,7 @@ namespace cohort::lab {
 struct LabFab {
   std::string tables;
   std::vector<std::pair<std::string, std::string>> stations;
+  int clock_factor = 60;
 };
 /// One station, which does not run, and what goes there: lots come in and wait.
 const LabFab& waiting_fab();

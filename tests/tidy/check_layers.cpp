@@ -46,7 +46,7 @@ constexpr Library kLibraries[] = {
     {"openssl/",
      {"platform/net/", "/adapters/", "/app/", "services/clients/authorization/", "tests/"}},
     {"zlib.h", {"services/running/recorder/", "stations/message_log.cpp"}},
-    {"zint.h", {"services/programs/cli/traveler/"}},
+    {"zint.h", {"services/clients/traveler/"}},
     {"argon2.h", {"services/clients/authorization/"}},
     {"spdlog/",
      {"platform/log/", "platform/daemon/", "/adapters/", "/app/", "services/programs/cli/",
@@ -110,6 +110,7 @@ constexpr std::string_view kServiceLibraries[] = {
     "clients/authorization/",    "clients/commands/",        "clients/html/",
     "clients/operators/",        "clients/playback/",        "clients/shift/",
     "clients/transport/blocks/", "running/gateways/config/", "running/gateways/secrets/",
+    "clients/operate/",          "clients/result_file/",     "clients/traveler/",
     "running/member/",           "running/restart/"};
 
 /// Returns the index of the part that contains `path`, or the number of parts if none does.

@@ -1,251 +1,219 @@
 #include "console/models/operate/operate_session.h"
 
+#include <QHash>
+#include <QRandomGenerator>
 #include <algorithm>
 #include <cstdlib>
+#include <limits>
 #include <utility>
 
-#include "console/models/common/keep_last.h"
+#include "console/models/common/moment_input.h"
+#include "console/models/common/sample.h"
 #include "console/models/common/translate.h"
-#include "console/models/operate/operate_text.h"
+#include "console/models/operations/approval_text.h"
+#include "console/models/operations/command_text.h"
+#include "console/models/state/plan_time.h"
+#include "console/models/stations/station_text.h"
 
 namespace cohort::console {
 
 namespace {
 
-using Tone = OperateMessage::Tone;
-
 /// First request number. Each screen uses its own range.
 constexpr quint64 kFirstOperateQueryId = 68'000'000'000;
 constexpr qint64 kOperatePollMs = 900;
-/// Time after which a selection is taken to be another operator's, and is no longer extended.
-constexpr qint64 kSelectionTimeoutMs = 5 * kMinuteMs;
-/// Time within which a second scan of the selected lot leaves the message in place.
-constexpr qint64 kDoubleScanMs = 10'000;
-constexpr qint64 kConfirmationMs = kMinuteMs;
-/// Number of lots whose typed values are kept until their track-out.
-constexpr int kMaxOpenSheets = 200;
+/// Time without a reply after which a command's outcome is shown as unknown.
+constexpr qint64 kReplyTimeoutMs = 10'000;
+/// Time without a reply after which the data is shown as outdated.
+constexpr qint64 kDataTimeoutMs = 3'000;
+constexpr std::size_t kMaxToolRows = 200;
 
-QString dataKey() {
-  return QStringLiteral("data");
+QString viewKey() {
+  return QStringLiteral("view");
 }
 
-/// Explains why a lot cannot join a batch, or returns an empty string if it can.
-QString batchObstacle(const SelectedLots& batch, const scheduling::LotStep& lot) {
-  if (batch.front().recipe != lot.recipe) return tr("the recipes differ");
-  if (std::ssize(batch) < lot.max_batch_lots) return {};
-  return lot.max_batch_lots == 1 ? tr("the tool takes one lot at a time")
-                                 : tr("the tool takes %1 lots at a time").arg(lot.max_batch_lots);
+QString scanKey() {
+  return QStringLiteral("scan");
+}
+
+template <typename Reply>
+Result<Reply> operateReply(const HistoryAnswer& answer) {
+  if (const auto* const reply = std::get_if<Reply>(&answer.body)) return *reply;
+  return make_error(Errc::kRefused, answer.fault.toStdString());
+}
+
+/// Lists the tools that need a track-in, starting with those that have lots. If `only` is not
+/// empty, lists only those tools.
+std::vector<operate::Row> operatedTools(const PlantState& state, const QStringList& only,
+                                        const AreaFilter& area) {
+  QHash<QString, const StationState*> states;
+  for (const StationState& station : state.figures.stations) states.insert(station.name, &station);
+  std::vector<operate::Row> withLots;
+  std::vector<operate::Row> empty;
+  for (const FabStation& tool : state.plant.fab.stations) {
+    if (!needsTrackIn(state.plant.fab, tool)) continue;
+    if (only.isEmpty() ? !area.hasStation(tool.name) : !only.contains(tool.name)) continue;
+    operate::Row row{.name = tool.name.toStdString(), .is_station = true};
+    QStringList lots;
+    if (const StationState* const station = states.value(tool.name)) {
+      row.status = stationStateName(*station).toStdString();
+      lots = station->lots;
+      if (station->waiting > 0) lots += tr("%1 queued").arg(station->waiting);
+    }
+    row.detail = (lots.isEmpty() ? tool.area : lots.join(QStringLiteral(", "))).toStdString();
+    (lots.isEmpty() ? empty : withLots).push_back(row);
+  }
+  withLots.insert(withLots.end(), empty.begin(), empty.end());
+  withLots.resize(std::min(withLots.size(), kMaxToolRows));
+  return withLots;
+}
+
+/// Says why the list of tools is empty or incomplete.
+QString toolListNote(const FabInfo& fab, std::size_t rows) {
+  if (rows == kMaxToolRows) return tr("To select another tool, scan or type its name.");
+  if (rows > 0 || fab.stations.isEmpty()) return {};
+  const auto isOperated = [&fab](const FabStation& tool) { return needsTrackIn(fab, tool); };
+  if (std::ranges::any_of(fab.stations, isOperated))
+    return tr("No matching tool needs a track-in.");
+  return tr("No tool needs a track-in: jobs are dispatched automatically.");
 }
 
 }  // namespace
 
 OperateSession::OperateSession(QuestionDesk::Ask ask, Submit submit)
-    : requests_(std::move(ask), kFirstOperateQueryId), submit_(std::move(submit)) {}
+    : requests_(std::move(ask), kFirstOperateQueryId), submit_(std::move(submit)) {
+  updateEnvironment();
+}
 
 void OperateSession::update(const PlantStatePtr& state, ShellState shell, qint64 nowMs, Zone zone) {
   state_ = state;
   shell_ = shell;
   zone_ = zone;
-  if (shell == ShellState::kPast || state->recorded) return;
-  nowMs_ = nowMs;
+  const bool isLive = shell != ShellState::kPast && !state->recorded;
+  if (isLive) nowMs_ = nowMs;
+  updateEnvironment();
+  if (!isLive) return;
   followCommand();
-  if (confirmedAction_ && nowMs - messageMs_ > kConfirmationMs) dismissMessage();
-  const bool hasSelection = !stationName_.isEmpty() || !lotNames_.isEmpty() || !newLot_.isEmpty();
-  if (!hasSelection || isDataRequested_ || std::abs(nowMs - requestedMs_) < kOperatePollMs) return;
-  const bool isCurrent = isDataCurrent_;
-  requestData();
-  isDataCurrent_ = isCurrent;  // A poll does not invalidate what is shown.
+  flush();
+  if (!isViewRequested_ && std::abs(nowMs - requestedMs_) >= kOperatePollMs) requestView();
 }
 
-void OperateSession::requestData() {
-  requests_.forget(dataKey());  // A reply that is still on its way describes an earlier state.
-  QStringList names = lotNames_;
-  if (!newLot_.isEmpty()) names += newLot_;
-  isDataRequested_ = !stationName_.isEmpty() || !names.isEmpty();
-  isDataCurrent_ = !isDataRequested_;
+void OperateSession::updateEnvironment() {
+  operate::Environment environment;
+  environment.clock.now_ms = nowMs_;
+  if (hasDates(*state_)) environment.clock.origin_ms = utcOfPlant(*state_, 0);
+  environment.clock.format = [this](std::int64_t plantMs) {
+    return planTimeText(*state_, plantMs, zone_).toStdString();
+  };
+  environment.clock.parse = [this](const std::string& text) -> std::optional<std::int64_t> {
+    const std::optional<qint64> ns = momentFrom(toQString(text), nowMs_ * kNsPerMs, zone_);
+    return ns ? std::optional(*ns / kNsPerMs) : std::nullopt;
+  };
+  environment.refusal = [this](const catalog::Command& command) {
+    return commandRefused(*state_, shell_, actionOf(command)).toStdString();
+  };
+  environment.request_id = [](const operate::Command&) {
+    return QRandomGenerator::system()->bounded(qint64{1}, std::numeric_limits<qint64>::max());
+  };
+  environment.problem = connectionProblem();
+  environment.is_connected = shell_ == ShellState::kLive;
+  environment.needs_login = state_->person.hasUsers && state_->person.user.isEmpty();
+  rules_.update(std::move(environment));
+}
+
+operate::Message OperateSession::connectionProblem() const {
+  using operate::Tone;
+  if (shell_ == ShellState::kPast) {
+    return {Tone::kPrompt, "This screen shows no past data. Press Esc to return to live data."};
+  }
+  if (shell_ != ShellState::kLive || state_->recorded) {
+    return {state_->recorded ? Tone::kPrompt : Tone::kError,
+            commandRefused(*state_, shell_, CommandAction::kTrackIn).toStdString()};
+  }
+  if (!isViewRequested_ || nowMs_ - requestedMs_ <= kDataTimeoutMs) return {};
+  return {Tone::kError, "Cannot update this screen: the scheduling service is not responding."};
+}
+
+void OperateSession::flush() {
+  if (rules_.take_view_request()) requestView();
+  if (const std::optional<operate::Command> command = rules_.take_command_request()) send(*command);
+  if (const std::optional<std::string> text = rules_.take_scan_request()) {
+    requests_.forget(scanKey());
+    requests_.want(scanKey(), ScanQuery{toQString(*text)});
+  }
+}
+
+void OperateSession::requestView() {
+  requests_.forget(viewKey());  // A reply that is still on its way describes an earlier state.
+  const auto query = rules_.view_query();
+  isViewRequested_ = query.has_value();
   requestedMs_ = nowMs_;
-  if (isDataRequested_) return requests_.want(dataKey(), OperateQuery{stationName_, names});
-  fault_.clear();
+  updateEnvironment();
+  if (query)
+    requests_.want(viewKey(), OperateQuery{toQString(query->station), namesFrom(query->lots)});
 }
 
 bool OperateSession::take(const HistoryAnswer& answer) {
-  const auto [key, query] = requests_.take(answer);
+  const QString key = requests_.take(answer).first;
   if (key.isEmpty()) return false;
-  const auto* const result = std::get_if<scheduling::ScanMatch>(&answer.body);
-  const auto* const data = std::get_if<scheduling::OperateView>(&answer.body);
-  if (const auto* const scanned = std::get_if<ScanQuery>(&query)) {
-    isScanRequested_ = false;
-    if (result != nullptr && !scans_.isEmpty()) takeScan(scans_.takeFirst(), *result);
-    if (result == nullptr) {
-      scans_.clear();
-      setMessage(Tone::kError,
-                 tr("Cannot look up \"%1\"; scan it again. %2").arg(scanned->text, answer.fault));
-    }
+  if (key == scanKey()) {
+    rules_.take_scan(operateReply<scheduling::ScanMatch>(answer));
   } else {
-    isDataRequested_ = false;
-    fault_ = answer.fault;
-    if (data != nullptr) takeData(*data);
+    isViewRequested_ = false;
+    updateEnvironment();
+    rules_.take_view(operateReply<scheduling::OperateView>(answer));
   }
-  processNextScan();
+  flush();
   return true;
 }
 
-bool OperateSession::beginSelection() {
-  if (!pending_ || pending_->isOutcomeUnknown) return true;
-  setMessage(Tone::kPrompt, tr("Scan again after the reply."));
-  return false;
+void OperateSession::send(const operate::Command& command) {
+  CommandDraft draft = draftOf(command.description(), command.arguments);
+  draft.requestId = command.request_id;
+  const QString reason = toQString(catalog::text_of(draft.arguments, "reason"));
+  draft.arguments.erase("reason");
+  const auto record =
+      std::ranges::find(state_->commands, QString::number(draft.requestId), &CommandRecord::id);
+  previousAttemptMs_.reset();
+  if (record != state_->commands.cend()) previousAttemptMs_ = record->changedMs;
+  sentMs_ = nowMs_;
+  sentLinkMs_ = state_->linkChangedMs;
+  submit_(draft, reason);
 }
 
-bool OperateSession::isSelectionUsed() const {
-  return hasSentCommand_ || nowMs_ - selectedMs_ > kSelectionTimeoutMs;
-}
-
-void OperateSession::selectStation(const QString& name) {
-  if (!beginSelection()) return;
-  if (name == stationName_) {
-    if (!confirmedAction_) dismissMessage();
-    return;
+void OperateSession::followCommand() {
+  using Outcome = operate::CommandReply::Outcome;
+  const std::optional<operate::PendingCommand>& pending = state().pending;
+  if (!pending) return;
+  const QString id = QString::number(pending->command.request_id);
+  const auto record = std::ranges::find(state_->commands, id, &CommandRecord::id);
+  const bool hasReply = record != state_->commands.cend() && !isPending(*record) &&
+                        record->changedMs != previousAttemptMs_;
+  if (hasReply && record->needsApproval) {
+    const QString advice =
+        tr("%1: %2").arg(commandTitle(*state_, *record), approvalAdvice(*state_, *record));
+    return rules_.take_reply({Outcome::kAwaitsApproval, advice.toStdString()});
   }
-  stationName_ = name;
-  station_ = {};
-  if (isSelectionUsed()) return clearLots();
-  pending_.reset();
-  trackIn_.ports.clear();
-  dismissMessage();
-  requestData();
-}
-
-void OperateSession::selectLot(const QString& name) {
-  if (!beginSelection()) return;
-  if (lotNames_.contains(name)) {
-    const bool isDoubleScan = confirmedAction_ && nowMs_ - messageMs_ < kDoubleScanMs;
-    if (!isDoubleScan) dismissMessage();
-    hasSentCommand_ = false;
-    selectedMs_ = nowMs_;
-    return;
+  if (hasReply && record->phase != CommandPhase::kOutcomeUnknown) {
+    const Outcome outcome =
+        record->phase == CommandPhase::kRejected ? Outcome::kRefused : Outcome::kDone;
+    return rules_.take_reply({outcome, record->answer.toStdString(), record->changedMs});
   }
-  pending_.reset();
-  dismissMessage();
-  newLot_ = name;
-  remainingBatchLots_.clear();
-  requestData();
+  // A reply cannot arrive over another connection.
+  const bool isLost =
+      hasReply || state_->linkChangedMs != sentLinkMs_ || nowMs_ - sentMs_ > kReplyTimeoutMs;
+  if (isLost && !pending->is_outcome_unknown) rules_.take_reply({Outcome::kUnknown});
 }
 
-void OperateSession::tapLot(const QString& name) {
-  if (lotNames_.size() < 2 || !lotNames_.contains(name)) return selectLot(name);
-  if (!beginSelection()) return;
-  pending_.reset();
-  lotNames_.removeAll(name);
-  std::erase_if(lots_, [&name](const scheduling::LotStep& lot) { return nameOf(lot) == name; });
-  dismissMessage();
-  requestData();
-}
-
-void OperateSession::clearLots() {
-  if (!beginSelection()) return;
-  pending_.reset();
-  lotNames_.clear();
-  newLot_.clear();
-  remainingBatchLots_.clear();
-  lots_.clear();
-  trackIn_ = {};
-  dismissMessage();
-  requestData();
-}
-
-void OperateSession::takeData(scheduling::OperateView data) {
-  if (isDataCurrent_ && !pending_) noteExternalChanges(data.lots);
-  if (!newLot_.isEmpty() && !data.lots.empty()) placeNewLot(data.lots);
-  station_ = std::move(data.station).value_or(scheduling::StationQueue());
-  lots_ = std::move(data.lots);
-  isDataCurrent_ = true;
-  updateTrackOutEntries();
-}
-
-/// Adds the last of `lots` to the batch that the others form, or selects it instead of them.
-void OperateSession::placeNewLot(SelectedLots& lots) {
-  const scheduling::LotStep lot = std::move(lots.back());
-  lots.pop_back();
-  const bool mayJoin = !lots.empty() && !isSelectionUsed() && lot.can_track_in &&
-                       std::ranges::all_of(lots, &scheduling::LotStep::can_track_in);
-  const QString obstacle = mayJoin ? batchObstacle(lots, lot) : QString();
-  if (!obstacle.isEmpty()) {
-    setMessage(Tone::kPrompt,
-               tr("%1 replaces %2, because %3.")
-                   .arg(nameOf(lot), lotNames_.join(QStringLiteral(", ")), obstacle));
-  }
-  if (!mayJoin || !obstacle.isEmpty()) {
-    lots.clear();
-    lotNames_.clear();
-    trackIn_ = {};
-  }
-  lots.push_back(lot);
-  lotNames_.append(std::exchange(newLot_, QString()));
-  hasSentCommand_ = false;
-  selectedMs_ = nowMs_;
-}
-
-void OperateSession::noteExternalChanges(const SelectedLots& lots) {
-  for (std::size_t index = 0; index < std::min(lots.size(), lots_.size()); ++index) {
-    const scheduling::LotStep& before = lots_.at(index);
-    const scheduling::LotStep& lot = lots.at(index);
-    const bool isSameJob = before.job.has_value() == lot.job.has_value();
-    if (positionOf(before) == positionOf(lot) && isSameJob) continue;
-    ++externalChanges_;
-    trackIn_ = {};
-    hasSentCommand_ = true;
-    setMessage(Tone::kWarning, tr("Status changed: %1.").arg(lotStatusText(lot)));
-  }
-}
-
-void OperateSession::updateTrackOutEntries() {
-  const scheduling::LotStep* const lot = singleLot();
-  if (lot == nullptr || !lot->next_step.awaits_track_out) return;
-  TrackOutEntries entries;
-  const auto isThisLot = [lot](const auto& each) { return each.first == nameOf(*lot); };
-  const auto known = std::find_if(trackOuts_.cbegin(), trackOuts_.cend(), isThisLot);
-  const bool isKnown = known != trackOuts_.cend() && known->second.position == positionOf(*lot);
-  if (isKnown) entries = known->second;
-  entries.position = positionOf(*lot);
-  entries.values.setPlan(lot->next_step.values, lot->wafer_slots);
-  if (!isKnown) entries.values.restore(lot->void_values);
-  trackOuts_.removeIf(isThisLot);
-  trackOuts_.append({nameOf(*lot), entries});
-  keepLast(trackOuts_, kMaxOpenSheets);
-}
-
-const scheduling::LotStep* OperateSession::singleLot() const {
-  return lots_.size() == 1 ? &lots_.front() : nullptr;
-}
-
-/// Returns true if the selected lots wait for a track-in, even if it would be refused at the
-/// moment.
-bool OperateSession::isReadyForTrackIn() const {
-  const auto isWaiting = [](const scheduling::LotStep& lot) {
-    return !lot.recipe.empty() && !lot.job && !lot.next_step.awaits_track_out;
-  };
-  return !lots_.empty() && std::ranges::all_of(lots_, isWaiting);
-}
-
-TrackInEntries* OperateSession::trackInEntries() {
-  return isReadyForTrackIn() ? &trackIn_ : nullptr;
-}
-
-TrackOutEntries* OperateSession::trackOutEntries() {
-  const scheduling::LotStep* const lot = singleLot();
-  const bool hasEntries = lot != nullptr && lot->next_step.awaits_track_out &&
-                          !trackOuts_.isEmpty() && trackOuts_.last().first == nameOf(*lot);
-  return hasEntries ? &trackOuts_.last().second : nullptr;
-}
-
-void OperateSession::setMessage(Tone tone, const QString& text) {
-  message_ = {tone, text};
-  messageMs_ = nowMs_;
-  confirmedAction_.reset();
-}
-
-void OperateSession::dismissMessage() {
-  setMessage(Tone::kPrompt, {});
+operate::Screen OperateSession::screen(const QString& focused, const AreaFilter& area) {
+  operate::Screen shown = rules_.screen(focused.toStdString());
+  if (!state().station_name.empty()) return shown;
+  const operate::SelectedLots& lots = state().lots;
+  const QStringList allowed =
+      lots.empty() ? QStringList() : namesFrom(lots.front().next_step.stations);
+  shown.rows = operatedTools(*state_, allowed, area);
+  shown.list_note = toolListNote(state_->plant.fab, shown.rows.size()).toStdString();
+  return shown;
 }
 
 }  // namespace cohort::console

@@ -5,13 +5,13 @@
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QTimer>
-#include <algorithm>
+#include <utility>
 
 #include "console/pages/common/click_guard.h"
 #include "console/pages/common/label.h"
-#include "console/pages/operate/operate_panels.h"
-#include "console/pages/operate/step_form.h"
+#include "console/pages/operate/control_panel.h"
 #include "console/pages/operate/touch_widgets.h"
+#include "console/pages/operate/user_panel.h"
 #include "console/pages/style/theme.h"
 
 namespace cohort::console {
@@ -30,24 +30,42 @@ OperatePage::OperatePage(const QString& account, QWidget* parent)
   right->setSpacing(kGap);
   right->addLayout(makeMessageRow());
   right->addWidget(makePanels(), 1);
-  right->addLayout(makeActionRow());
+  actions_ = makeControlPanel(kTouchRowHeight, this);
+  right->addWidget(actions_);
   columns->addLayout(right, 7);
   content()->addLayout(columns, 1);
   connect(qApp, &QApplication::focusChanged, this,
           [this](QWidget*, QWidget* focused) { keepFocus(focused); });
 }
 
-TouchButton* OperatePage::makeActionButton(const QString& text, bool isPrimary,
-                                           std::function<void()> action) {
-  using Kind = TouchButton::Kind;
-  auto* const button = new TouchButton(text, this, isPrimary ? Kind::kPrimary : Kind::kPlain);
-  button->setFixedHeight(kTouchRowHeight);
+TouchButton* OperatePage::makeButton(std::function<void()> action) {
+  auto* const button = new TouchButton({}, this);
   connect(button, &QPushButton::clicked, this, [this, run = std::move(action)] {
     focusMain();
     run();
-    redraw();
+    afterInput();
   });
   return button;
+}
+
+ControlPanel* OperatePage::makeControlPanel(int buttonHeight, QWidget* parent) {
+  auto* const panel = new ControlPanel(buttonHeight, parent);
+  connect(panel, &ControlPanel::tapped, this, [this](const QString& name) {
+    session_.rules().tap(name.toStdString());
+    afterInput();
+  });
+  connect(panel, &ControlPanel::edited, this, [this](const QString& name, const QString& text) {
+    session_.rules().edit({{name.toStdString(), text.toStdString()}});
+    afterInput();
+  });
+  connect(panel, &ControlPanel::entered, this,
+          [this](const QString& name, const QString& keys, const QString& textBefore) {
+            session_.rules().enter(name.toStdString(), keys.toStdString(),
+                                   textBefore.toStdString());
+            afterInput();
+          });
+  connect(panel, &ControlPanel::focusReleased, this, &OperatePage::focusMain);
+  return panel;
 }
 
 QLayout* OperatePage::makeToolColumn() {
@@ -56,8 +74,7 @@ QLayout* OperatePage::makeToolColumn() {
   scan_->setFixedHeight(kTouchRowHeight);
   scan_->setPlaceholderText(tr("Scan or type an ID"));
   connect(scan_, &QLineEdit::returnPressed, this, &OperatePage::scan);
-  tool_ = makeActionButton({}, false, [this] { session_.selectStation({}); });
-  tool_->setFixedHeight(kTouchHeight);
+  tool_ = makeButton([this] { session_.rules().select_station({}); });
   tool_->setFont(touchFont(20, true));
   tool_->setAccessibleName(tr("Change tool"));
   setTip(tool_, tr("Choose another tool"));
@@ -80,23 +97,19 @@ QLayout* OperatePage::makeToolColumn() {
 
 QLayout* OperatePage::makeMessageRow() {
   banner_ = new MessageBanner(this);
-  sendAgain_ = makeActionButton(tr("Send again"), true, [this] { session_.sendAgain(); });
-  user_ = makeActionButton({}, false, [this] {
-    showPanel(userPanel_);
+  user_ = makeButton([this] {
+    showUserPanel(true);
     userPanel_->begin();
   });
+  constexpr int kUserButtonWidth = 132;
+  user_->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+  user_->setFixedSize(kUserButtonWidth, kTouchRowHeight);
   user_->setAccessibleName(tr("Change user"));
   setTip(user_, tr("Change user (F9)"));
   auto* const row = new QHBoxLayout;
   row->setSpacing(kGap);
   row->addWidget(banner_, 1);
-  for (TouchButton* const button : {sendAgain_, user_}) {
-    constexpr int kSideButtonWidth = 132;
-    button->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-    button->setFixedWidth(kSideButtonWidth);
-    row->addWidget(button);
-  }
-  sendAgain_->hide();
+  row->addWidget(user_);
   return row;
 }
 
@@ -110,61 +123,27 @@ QWidget* OperatePage::makePanels() {
   instructions_->setAutoFillBackground(true);
   instructions_->setBackgroundRole(QPalette::Base);
   instructions_->setMargin(kGap);
-  form_ = new StepForm(&session_, lotPanel_);
+  form_ = makeControlPanel(kTouchHeight, lotPanel_);
   auto* const lotBox = new QVBoxLayout(lotPanel_);
   lotBox->setContentsMargins(0, 0, 0, 0);
   lotBox->setSpacing(kGap / 2);
   for (Label* const label : {lotTitle_, lotFacts_, instructions_}) lotBox->addWidget(label);
   lotBox->addWidget(form_);
-  reasonPanel_ = new ReasonPanel(&session_, all);
   auto* const box = new QVBoxLayout(all);
   box->setContentsMargins(kGap / 2, 0, kGap / 2, 0);
   box->addWidget(lotPanel_);
-  box->addWidget(reasonPanel_);
   box->addWidget(userPanel_);
   box->addStretch(1);
   panels_ = makeTouchScrollArea(all, this);
-  showPanel(lotPanel_);
-
-  const auto backToLot = [this] {
+  showUserPanel(false);
+  connect(userPanel_, &UserPanel::finished, this, [this] {
     focusMain();
-    showPanel(lotPanel_);
-    redraw();
-  };
-  connect(form_, &StepForm::edited, this, [this] {
-    session_.dismissMessage();
+    showUserPanel(false);
     redraw();
   });
-  connect(form_, &StepForm::sessionChanged, this, &OperatePage::redraw);
-  connect(form_, &StepForm::focusReleased, this, &OperatePage::focusMain);
-  connect(reasonPanel_, &ReasonPanel::focusReleased, this, &OperatePage::focusMain);
-  connect(reasonPanel_, &ReasonPanel::finished, this, backToLot);
-  connect(userPanel_, &UserPanel::finished, this, backToLot);
   connect(userPanel_, &UserPanel::logInWanted, this, &OperatePage::logInWanted);
   connect(userPanel_, &UserPanel::logOutWanted, this, &OperatePage::logOutWanted);
   return panels_;
-}
-
-QLayout* OperatePage::makeActionRow() {
-  const auto askForReason = [this](CommandAction action) {
-    return [this, action] {
-      showPanel(reasonPanel_);
-      reasonPanel_->begin(action);
-    };
-  };
-  clear_ = makeActionButton(tr("Deselect"), false, [this] { session_.clearLots(); });
-  abort_ = makeActionButton(tr("Abort…"), false, askForReason(CommandAction::kAbortStep));
-  notDone_ = makeActionButton(tr("Not done…"), false, askForReason(CommandAction::kResolveLot));
-  notDone_->hide();
-  undo_ = makeActionButton(tr("Undo…"), false, askForReason(CommandAction::kUndoTrackOut));
-  // These are separate buttons, so that a double tap cannot track a lot in and straight out again.
-  trackIn_ = makeActionButton(tr("Track in"), true, [this] { session_.trackIn(); });
-  trackOut_ = makeActionButton(tr("Track out"), true, [this] { session_.trackOut(); });
-  auto* const row = new QHBoxLayout;
-  row->setSpacing(kGap);
-  for (TouchButton* const button : {clear_, abort_, notDone_, undo_}) row->addWidget(button, 2);
-  for (TouchButton* const button : {trackIn_, trackOut_}) row->addWidget(button, 3);
-  return row;
 }
 
 void OperatePage::focusMain() {
@@ -186,42 +165,47 @@ void OperatePage::keepFocus(QWidget* focused) {
 
 void OperatePage::open(const QString& id) {
   focusMain();
-  session_.scan(id);
-  redraw();
+  if (!snapshot().past && !state().recorded) session_.rules().scan(id.toStdString());
+  afterInput();
 }
 
 void OperatePage::scan() {
   const QString text = scan_->text();
   scan_->clear();
-  if (!text.trimmed().isEmpty()) showPanel(lotPanel_);
+  if (!text.trimmed().isEmpty()) showUserPanel(false);
   open(text);
 }
 
 bool OperatePage::escape() {
   if (snapshot().past) return false;
+  const bool hasPanel = session_.state().panel.kind != operate::Panel::Kind::kNone;
   const bool isEditing =
-      currentPanel_ != lotPanel_ || window()->focusWidget() != scan_ || !scan_->text().isEmpty();
-  if (!isEditing && session_.lots().empty()) return false;
-  if (!isEditing) session_.clearLots();
+      lotPanel_->isHidden() || window()->focusWidget() != scan_ || !scan_->text().isEmpty();
+  if ((hasPanel || !isEditing) && !session_.rules().go_back()) return false;
   scan_->clear();
   focusMain();
-  showPanel(lotPanel_);
-  redraw();
+  showUserPanel(false);
+  afterInput();
   return true;
 }
 
 QList<Binding> OperatePage::keys() {
-  const auto key = [this](const char* keys, const QString& what, TouchButton* button) {
-    return Binding{title(), QKeySequence(QString::fromLatin1(keys)), what,
-                   [button] { button->click(); }};
+  const auto key = [this](const char* name, const QString& what) {
+    return Binding{title(), QKeySequence(QString::fromLatin1(name)), what,
+                   [this, name] { actions_->pressKey(name); }};
   };
-  return {key("F2", tr("Abort the step"), abort_),
-          key("F3", tr("Undo the last track-out"), undo_),
-          key("F4", tr("Mark an undone or aborted step as not done"), notDone_),
-          key("F5", tr("Send a command again that had no reply"), sendAgain_),
-          key("F7", tr("Track in"), trackIn_),
-          key("F8", tr("Track out"), trackOut_),
-          key("F9", tr("Change user"), user_)};
+  return {key("F2", tr("Abort the step")),
+          key("F3", tr("Undo the last track-out")),
+          key("F4", tr("Mark an undone or aborted step as not done")),
+          key("F5", tr("Send a command again that had no reply")),
+          key("F6", tr("Report a problem")),
+          key("F7", tr("Track in")),
+          key("F8", tr("Track out")),
+          {title(), QKeySequence(Qt::Key_F9), tr("Change user"), [this] { user_->click(); }}};
+}
+
+QString OperatePage::message() const {
+  return toQString(banner_->message().text);
 }
 
 void OperatePage::take(const HistoryAnswer& answer) {
@@ -234,115 +218,71 @@ void OperatePage::refresh() {
   redraw();
 }
 
-void OperatePage::showPanel(QWidget* panel) {
-  currentPanel_ = panel;
-  for (QWidget* const each : QList<QWidget*>{lotPanel_, reasonPanel_, userPanel_}) {
-    each->setVisible(each == panel);
-  }
+void OperatePage::showUserPanel(bool isShown) {
+  userPanel_->setVisible(isShown);
+  lotPanel_->setVisible(!isShown);
+}
+
+void OperatePage::afterInput() {
+  session_.flush();
+  redraw();
+  const std::optional<std::string> field = session_.rules().take_focus_request();
+  if (!field) return;
+  if (!form_->focusField(toQString(*field))) focusMain();
+  redraw();  // The message names the cell that has the cursor.
 }
 
 void OperatePage::redraw() {
-  if (currentPanel_ == reasonPanel_ && !reasonPanel_->present()) {
-    focusMain();
-    showPanel(lotPanel_);
+  const operate::Screen screen = session_.screen(form_->focusedField(), snapshot().area);
+  const QString heading = toQString(screen.title);
+  if (heading != lotTitle_->text()) panels_->verticalScrollBar()->setValue(0);
+  lotTitle_->setText(heading);
+  lotFacts_->setText(withUnbrokenNames(screen.facts));
+  instructions_->setText(toQString(screen.instructions));
+  for (Label* const label : {lotTitle_, lotFacts_, instructions_})
+    label->setVisible(!label->text().isEmpty());
+  form_->present(screen.form, screen.subject);
+  actions_->present({screen.actions});
+  actions_->setEnabled(!lotPanel_->isHidden());
+  for (QAbstractButton* const button : actions_->findChildren<QAbstractButton*>()) {
+    setTarget(button, QString::number(session_.state().external_changes));
   }
-  showLot();
-  session_.setCursor(form_->focusedCell());
-  OperateMessage shown = session_.message();
-  if (currentPanel_ != lotPanel_ && shown.tone != OperateMessage::Tone::kError) {
-    shown = {OperateMessage::Tone::kPrompt, currentPanel_ == userPanel_
-                                                ? tr("Enter your name.")
-                                                : tr("Give a reason, then confirm.")};
-  }
-  banner_->setMessage(shown);
+  const bool asksForName = lotPanel_->isHidden() && screen.message.tone != operate::Tone::kError;
+  banner_->setMessage(asksForName ? operate::Message{.text = "Enter your name."} : screen.message);
   const QString name = userPanel_->user();
   user_->setText(name.isEmpty() ? tr("Log in") : tr("User\n%1").arg(buttonText(name.left(12))));
   user_->setEnabled(!state().recorded && !snapshot().past);
-  showList();
-  showActions();
+  showList(screen);
 }
 
-void OperatePage::showList() {
-  const scheduling::StationQueue& station = session_.station();
-  const SelectedLots& lots = session_.lots();
-  const bool hasTool = !session_.stationName().isEmpty();
-  const QString toolName = hasTool ? buttonText(session_.stationName()) : tr("No tool selected");
-  const QString toolText =
-      station.state.empty() ? toolName : tr("%1 · %2").arg(toolName, toQString(station.state));
+void OperatePage::showList(const operate::Screen& screen) {
+  const QString toolState = toQString(session_.state().station.state);
+  const bool hasTool = !selectedId().isEmpty();
+  const QString toolName = hasTool ? buttonText(selectedId()) : tr("No tool selected");
   if (!tool_->text().startsWith(toolName)) list_->verticalScrollBar()->setValue(0);
-  tool_->setText(toolText);
+  tool_->setText(toolState.isEmpty() ? toolName : tr("%1 · %2").arg(toolName, toolState));
   tool_->setEnabled(hasTool);
-  const QStringList allowedTools =
-      lots.empty() ? QStringList() : namesFrom(lots.front().next_step.stations);
-  const QList<OperateRow> rows = hasTool ? queueRows(state(), station, snapshot().zone)
-                                         : toolRows(state(), allowedTools, snapshot().area);
-  while (rows_.size() < rows.size()) {
+  while (rows_.size() < std::ssize(screen.rows)) {
     auto* const button = new RowButton(list_->widget());
     connect(button, &QPushButton::clicked, this, [this, button] {
-      const OperateRow row = button->row();
-      row.isStation ? session_.selectStation(row.name) : session_.tapLot(row.name);
+      const operate::Row row = button->row();
+      row.is_station ? session_.rules().select_station(row.name)
+                     : session_.rules().tap_lot(row.name);
       focusMain();
-      showPanel(lotPanel_);
-      redraw();
+      showUserPanel(false);
+      afterInput();
     });
     listBox_->insertWidget(int(rows_.size()), button);
     rows_.append(button);
   }
-  for (qsizetype index = 0; index < rows_.size(); ++index) {
-    RowButton* const button = rows_.at(index);
-    button->setVisible(index < rows.size());
-    if (index >= rows.size()) continue;
-    const OperateRow& row = rows.at(index);
-    const bool isSelected = !row.isStation && std::ranges::count(lots, row.name, nameOf) > 0;
-    button->setRow(row, isSelected, session_.isOutdated());
+  for (std::size_t index = 0; RowButton* const button : std::as_const(rows_)) {
+    button->setVisible(index < screen.rows.size());
+    if (index >= screen.rows.size()) continue;
+    button->setRow(screen.rows.at(index++), session_.rules().is_outdated());
     button->setEnabled(user_->isEnabled());
   }
-  const QString note = listNote(state(), session_.stationName(), station, rows.size());
-  listNote_->setText(note);
-  listNote_->setVisible(!note.isEmpty());
-}
-
-void OperatePage::showLot() {
-  const SelectedLots& lots = session_.lots();
-  QStringList facts;
-  for (const scheduling::LotStep& lot : lots) {
-    const QString text = lotFactsText(state(), lot, snapshot().zone);
-    facts += lots.size() == 1 ? text
-                              : tr("%1, %2:  %3").arg(nameOf(lot), stepName(positionOf(lot)), text);
-  }
-  const QString heading = lotsTitle(lots);
-  if (heading != lotTitle_->text()) panels_->verticalScrollBar()->setValue(0);
-  lotTitle_->setText(heading);
-  lotFacts_->setText(facts.join(u'\n'));
-  instructions_->setText(instructionsText(lots));
-  instructions_->setVisible(!instructions_->text().isEmpty());
-  form_->present();
-}
-
-void OperatePage::showActions() {
-  const qsizetype lots = std::ssize(session_.lots());
-  const TrackOutEntries* const entries = session_.trackOutEntries();
-  const bool willHold = entries != nullptr && entries->values.countViolations() > 0;
-  trackIn_->setText(lots > 1 ? tr("Track in %1 lots").arg(lots) : tr("Track in"));
-  trackOut_->setText(willHold ? tr("Track out and hold") : tr("Track out"));
-  const bool isUnresolved = entries != nullptr && session_.lots().front().is_unresolved;
-  abort_->setVisible(!isUnresolved);
-  notDone_->setVisible(isUnresolved);
-  const bool showsLot = currentPanel_ == lotPanel_;
-  clear_->setEnabled(showsLot && lots > 0);
-  const QList<std::pair<TouchButton*, CommandAction>> commands = {
-      {abort_, CommandAction::kAbortStep},
-      {notDone_, CommandAction::kResolveLot},
-      {undo_, CommandAction::kUndoTrackOut},
-      {trackIn_, CommandAction::kTrackIn},
-      {trackOut_, CommandAction::kTrackOut}};
-  for (const auto& [button, action] : commands) {
-    button->setEnabled(showsLot && session_.canSend(action));
-    setTip(button, commandRefused(state(), snapshot().shell, action));
-    setTarget(button, QString::number(session_.externalChanges()));
-  }
-  sendAgain_->setVisible(session_.isOutcomeUnknown());
-  sendAgain_->setEnabled(session_.canSendAgain());
+  listNote_->setText(toQString(screen.list_note));
+  listNote_->setVisible(!screen.list_note.empty());
 }
 
 }  // namespace cohort::console

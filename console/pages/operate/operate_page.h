@@ -8,10 +8,9 @@ class QScrollArea;
 
 namespace cohort::console {
 
+class ControlPanel;
 class MessageBanner;
-class ReasonPanel;
 class RowButton;
-class StepForm;
 class TouchButton;
 class TouchEdit;
 class UserPanel;
@@ -27,11 +26,12 @@ class OperatePage : public Page {
   void focusMain() override;
   /// Works like a scan of `id`.
   void open(const QString& id) override;
-  QString selectedId() const override { return session_.stationName(); }
+  QString selectedId() const override { return toQString(session_.state().station_name); }
   bool escape() override;
   QList<Binding> keys() override;
   void take(const HistoryAnswer& answer);
-  OperateMessage message() const { return session_.message(); }
+  /// Returns the text of the message at the top.
+  QString message() const;
 
  signals:
   void asked(const HistoryQuestion& question);
@@ -46,17 +46,17 @@ class OperatePage : public Page {
   QLayout* makeToolColumn();
   QLayout* makeMessageRow();
   QWidget* makePanels();
-  QLayout* makeActionRow();
+  ControlPanel* makeControlPanel(int buttonHeight, QWidget* parent);
   /// Creates a button that runs `action` and then redraws the screen.
-  TouchButton* makeActionButton(const QString& text, bool isPrimary, std::function<void()> action);
+  TouchButton* makeButton(std::function<void()> action);
   void scan();
   void keepFocus(QWidget* focused);
-  /// Shows the lot, the reason panel or the user panel.
-  void showPanel(QWidget* panel);
+  /// Shows the user panel instead of the lot, or the lot again.
+  void showUserPanel(bool isShown);
+  /// Passes the effects of an input on to the plant and to the screen.
+  void afterInput();
   void redraw();
-  void showList();
-  void showLot();
-  void showActions();
+  void showList(const operate::Screen& screen);
 
   OperateSession session_;
   TouchEdit* scan_ = nullptr;
@@ -67,25 +67,16 @@ class OperatePage : public Page {
   Label* listNote_ = nullptr;
 
   MessageBanner* banner_ = nullptr;
-  TouchButton* sendAgain_ = nullptr;
   TouchButton* user_ = nullptr;
 
   QScrollArea* panels_ = nullptr;
-  QWidget* currentPanel_ = nullptr;
   QWidget* lotPanel_ = nullptr;
   Label* lotTitle_ = nullptr;
   Label* lotFacts_ = nullptr;
   Label* instructions_ = nullptr;
-  StepForm* form_ = nullptr;
-  ReasonPanel* reasonPanel_ = nullptr;
+  ControlPanel* form_ = nullptr;
   UserPanel* userPanel_ = nullptr;
-
-  TouchButton* clear_ = nullptr;
-  TouchButton* abort_ = nullptr;
-  TouchButton* notDone_ = nullptr;  ///< Replaces `abort_` after an undo or abort.
-  TouchButton* undo_ = nullptr;
-  TouchButton* trackIn_ = nullptr;
-  TouchButton* trackOut_ = nullptr;
+  ControlPanel* actions_ = nullptr;
 };
 
 }  // namespace cohort::console

@@ -2,6 +2,7 @@
 
 #include <QKeyEvent>
 #include <QPainter>
+#include <QRegularExpression>
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QScroller>
@@ -51,6 +52,12 @@ void drawTouchPanel(QPainter& painter, const QRect& place, const QColor& fill, c
 }
 
 }  // namespace
+
+QString withUnbrokenNames(const std::string& text) {
+  static const QRegularExpression kInnerDash(QStringLiteral("(?<=\\S)([-–])(?=\\S)"));
+  constexpr QChar kWordJoiner(0x2060);
+  return toQString(text).replace(kInnerDash, QStringLiteral("\\1") + kWordJoiner);
+}
 
 QFont touchFont(int pixels, bool isBold) {
   QFont font = isBold ? strongFont() : textFont();
@@ -112,40 +119,43 @@ RowButton::RowButton(QWidget* parent) : TouchButton({}, parent) {
   setCheckable(true);
 }
 
-void RowButton::setRow(const OperateRow& row, bool isSelected, bool isStale) {
+void RowButton::setRow(const operate::Row& row, bool isStale) {
   constexpr int kNoteHeight = 16;
-  setChecked(isSelected);
+  setChecked(row.is_selected);
   if (row == row_ && isStale == isStale_) return;
   row_ = row;
   isStale_ = isStale;
-  setText(buttonText(row.name));
-  setAccessibleDescription(QStringList{row.status, row.detail, row.note}.join(u'\n').trimmed());
-  setTip(this, row.note);
-  setFixedHeight(kTouchHeight + 4 + (row.note.isEmpty() ? 0 : kNoteHeight));
+  setText(buttonText(toQString(row.name)));
+  setAccessibleDescription(toQString(row.status + '\n' + row.detail + '\n' + row.note).trimmed());
+  setTip(this, toQString(row.note));
+  setFixedHeight(kTouchHeight + 4 + (row.note.empty() ? 0 : kNoteHeight));
   update();
 }
 
 void RowButton::paintEvent(QPaintEvent*) {
   const Theme& t = theme();
-  QColor fill = row_.isBlocked ? t.background : t.surface;
+  QColor fill = row_.is_blocked ? t.background : t.surface;
   if (isChecked() || isDown()) fill = t.selection;
   if (isStale_) fill = t.staleFill;
   QPainter painter(this);
   drawTouchPanel(painter, rect(), fill, isChecked() ? t.focus : t.border, isChecked() ? 3 : 1);
   const QColor ink = isStale_ ? t.muted : t.text;
-  const auto draw = [&](const QRect& line, const QString& text, const QFont& font) {
+  const auto draw = [&](const QRect& line, const std::string& text, const QFont& font) {
     painter.setFont(font);
-    painter.drawText(line, Qt::AlignVCenter,
-                     painter.fontMetrics().elidedText(text, Qt::ElideRight, line.width()));
+    painter.drawText(
+        line, Qt::AlignVCenter,
+        painter.fontMetrics().elidedText(toQString(text), Qt::ElideRight, line.width()));
   };
   constexpr int kInset = 12;
   QRect line(kInset, 4, width() - 2 * kInset, 26);
   const QFont nameFont = touchFont(20, true);
-  const QFont sideFont = touchFont(15, row_.isUrgent);
+  const QFont sideFont = touchFont(15, row_.is_urgent);
   painter.setPen(ink);
   draw(line, row_.name, nameFont);
-  const int nameEnd = kInset + QFontMetrics(nameFont).horizontalAdvance(row_.name) + kGap;
-  const int statusStart = line.right() - QFontMetrics(sideFont).horizontalAdvance(row_.status) - 1;
+  const int nameEnd =
+      kInset + QFontMetrics(nameFont).horizontalAdvance(toQString(row_.name)) + kGap;
+  const int statusStart =
+      line.right() - QFontMetrics(sideFont).horizontalAdvance(toQString(row_.status)) - 1;
   draw(QRect(QPoint(std::max(nameEnd, statusStart), line.top()), line.bottomRight()), row_.status,
        sideFont);
   draw(QRect(line.left(), 30, line.width(), 20), row_.detail, touchFont(16));
@@ -161,7 +171,7 @@ TouchEdit::TouchEdit(const QString& accessibleName, QWidget* parent) : QLineEdit
   setFixedHeight(kTouchHeight);
 }
 
-void TouchEdit::setStatus(ValueStatus status) {
+void TouchEdit::setStatus(operate::ValueStatus status) {
   if (std::exchange(status_, status) != status) update();
 }
 
@@ -189,6 +199,7 @@ void TouchEdit::mouseReleaseEvent(QMouseEvent* event) {
 }
 
 void TouchEdit::paintEvent(QPaintEvent* event) {
+  using operate::ValueStatus;
   QLineEdit::paintEvent(event);
   if (status_ == ValueStatus::kEmpty || status_ == ValueStatus::kWithinLimits) return;
   const AlarmColours& colours = status_ == ValueStatus::kInvalid ? theme().medium : theme().high;
@@ -206,21 +217,22 @@ void TouchEdit::paintEvent(QPaintEvent* event) {
 }
 
 MessageBanner::MessageBanner(QWidget* parent) : QWidget(parent) {
+  setObjectName("message");
   setAccessibleName(tr("Message"));
   setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
   setFixedHeight(kTouchRowHeight);
 }
 
-void MessageBanner::setMessage(const OperateMessage& message) {
+void MessageBanner::setMessage(const operate::Message& message) {
   if (message == message_) return;
   message_ = message;
-  setAccessibleDescription(message.text);
-  setTip(this, message.text);
+  setAccessibleDescription(toQString(message.text));
+  setTip(this, toQString(message.text));
   update();
 }
 
 void MessageBanner::paintEvent(QPaintEvent*) {
-  using Tone = OperateMessage::Tone;
+  using operate::Tone;
   const Theme& t = theme();
   AlarmColours colours{t.surface, t.text, t.grid, t.text};
   if (message_.tone == Tone::kDone) colours = {t.focus, t.surface, t.focus, t.focus};

@@ -6,7 +6,6 @@
 #include <QPushButton>
 
 #include "console/models/operate/operate_session.h"
-#include "console/models/operate/operate_text.h"
 
 class QScrollArea;
 
@@ -19,6 +18,8 @@ inline constexpr int kTouchRowHeight = 68;
 /// Minimum distance between two buttons in a grid.
 inline constexpr int kTouchGap = 12;
 
+/// Prevents line breaks within names and ranges, such as "WET-OX-500" and "1–4".
+QString withUnbrokenNames(const std::string& text);
 QFont touchFont(int pixels, bool isBold = false);
 /// Creates a label that wraps its text and never widens its parent.
 Label* makeTouchLabel(const QFont& font, QWidget* parent, const QString& text = {});
@@ -47,14 +48,14 @@ class RowButton : public TouchButton {
  public:
   explicit RowButton(QWidget* parent);
 
-  void setRow(const OperateRow& row, bool isSelected, bool isStale);
-  const OperateRow& row() const { return row_; }
+  void setRow(const operate::Row& row, bool isStale);
+  const operate::Row& row() const { return row_; }
 
  protected:
   void paintEvent(QPaintEvent* event) override;
 
  private:
-  OperateRow row_;
+  operate::Row row_;
   bool isStale_ = false;
 };
 
@@ -63,8 +64,8 @@ class TouchEdit : public QLineEdit {
   TouchEdit(const QString& accessibleName, QWidget* parent);
 
   /// Marks a value that is outside its limits or is not a number.
-  void setStatus(ValueStatus status);
-  ValueStatus status() const { return status_; }
+  void setStatus(operate::ValueStatus status);
+  operate::ValueStatus status() const { return status_; }
   /// Makes a tap select the whole text, so that the next keys replace it.
   void selectOnTap() { selectsOnTap_ = true; }
   /// Returns the last keys that arrived without a pause, as those of a scanner do.
@@ -78,7 +79,7 @@ class TouchEdit : public QLineEdit {
   void paintEvent(QPaintEvent* event) override;
 
  private:
-  ValueStatus status_ = ValueStatus::kEmpty;
+  operate::ValueStatus status_ = operate::ValueStatus::kEmpty;
   bool selectsOnTap_ = false;
   QString burst_;
   QString textBeforeBurst_;
@@ -90,14 +91,14 @@ class MessageBanner : public QWidget {
  public:
   explicit MessageBanner(QWidget* parent);
 
-  void setMessage(const OperateMessage& message);
-  const OperateMessage& message() const { return message_; }
+  void setMessage(const operate::Message& message);
+  const operate::Message& message() const { return message_; }
 
  protected:
   void paintEvent(QPaintEvent* event) override;
 
  private:
-  OperateMessage message_;
+  operate::Message message_;
 };
 
 }  // namespace cohort::console

@@ -1,7 +1,7 @@
-// cohort-mes-gateway: answers a MES over HTTP at one site.
+// cohort-mes-gateway: answers a MES and browser terminals over HTTP at one site.
 #include "platform/config/time_zone.h"
 #include "services/programs/app/member_main.h"
-#include "services/programs/app/web_door.h"
+#include "services/programs/app/terminal_member.h"
 #include "services/running/gateways/config/gateway_file.h"
 #include "services/running/gateways/mes/gateway.h"
 #include "services/running/gateways/secrets/secret_file.h"
@@ -10,7 +10,16 @@ namespace {
 
 using namespace cohort;
 using namespace cohort::services::gateways;
-using Web = services::app::WebMember<MesGateway>;
+
+/// The member, with or without the terminal.
+struct Web {
+  std::function<task::Task<Result<void>>()> start;
+};
+
+template <typename Gateway>
+services::app::Member<Web> as_member(std::shared_ptr<Gateway> gateway) {
+  return std::make_unique<Web>(std::bind_front(&Gateway::start, std::move(gateway)));
+}
 
 Result<services::catalog::Calendar> read_calendar(const config::PlantFile& plant) {
   std::string zone;
@@ -33,7 +42,13 @@ Result<services::app::Member<Web>> make(client::Host& host, services::MemberOpti
   options.calendar = read_calendar(host.plant());
   options.user = settings->user;
   options.password = std::move(*password);
-  return std::make_unique<Web>(host, *settings, std::move(options), "/v1");
+  if (!settings->has_terminal) {
+    return as_member(std::make_shared<services::app::WebMember<MesGateway>>(
+        host, *settings, std::move(options), "/v1"));
+  }
+  auto terminal = services::app::TerminalMember::create(host, *settings, std::move(options));
+  if (!terminal) return std::unexpected(terminal.error());
+  return as_member<services::app::TerminalMember>(std::move(*terminal));
 }
 
 }  // namespace

@@ -10,17 +10,10 @@ cohort_add_library(wip_sheet LAYER services_cli COLD
   DEPS base calendar catalog dispatch stations table_cells table_reader
   EXTERNAL fmt::fmt)
 
-# Printable travelers and tool labels.
-cohort_add_library(traveler LAYER services_cli COLD
-  SOURCES traveler/printed_page.cpp traveler/printed_page.h traveler/tool_labels.cpp traveler/tool_labels.h
-    traveler/traveler_page.cpp traveler/traveler_page.h
-  DEPS base calendar catalog cli_words dispatch services_protocols stations
-  EXTERNAL fmt::fmt ${COHORT_ZINT})
-
-# Exports, reports and certificates from lot records, and the reader of result files.
+# Exports, reports and certificates from lot records.
 cohort_add_library(lot_reports LAYER services_cli COLD
   SOURCES records/certificate.cpp records/certificate.h records/lot_events.cpp records/lot_events.h records/period_report.cpp
-    records/period_report.h records/record_tables.cpp records/record_tables.h records/result_file.cpp records/result_file.h
+    records/period_report.h records/record_tables.cpp records/record_tables.h
   DEPS base calendar catalog cli_words dispatch readings_import services_protocols shift simulation_report stations table_cells
     table_files table_reader wire
   EXTERNAL fmt::fmt)
@@ -81,7 +74,8 @@ cohort_add_library(cli LAYER services_cli COLD
     lots/transport_commands.cpp lots/traveler_commands.cpp plant_file/data_commands.cpp plant_file/data_commands.h
     plant_file/plant_file_commands.cpp plant_file/plant_run_command.cpp
     plant_file/plant_run_command.h plant_file/plant_warnings.cpp plant_file/plant_warnings.h plant_file/sensor_checks.cpp
-    plant_file/sensor_checks.h plant_file/site_supervisor.cpp plant_file/site_supervisor.h simulate/due_dates.cpp
+    plant_file/sensor_checks.h plant_file/site_supervisor.cpp plant_file/site_supervisor.h plant_file/terminal_command.cpp plant_file/terminal_command.h
+    simulate/due_dates.cpp
     simulate/due_dates.h simulate/live_forecast.cpp simulate/live_forecast.h simulate/remote_runner.cpp simulate/remote_runner.h
     simulate/start_list.cpp simulate/start_list.h simulate/what_if.cpp simulate/what_if.h simulate/what_if_options.cpp
     sites/clock_command.cpp sites/disk_command.cpp sites/drain_command.cpp sites/log_commands.cpp sites/plant_commands.cpp
@@ -91,7 +85,7 @@ cohort_add_library(cli LAYER services_cli COLD
     derived/values_option.h sheet_output.cpp sheet_output.h
   DEPS cli_logs cli_models client_adapters tools aggregate lot_lineage services_protocols operators_service dispatch secs stations
     stations_config integration integration_adapters sensors_config gateways_config postgres_archive record retention_client playback
-    shift planning charts_client commands wip_sheet traveler lot_reports
+    shift planning charts_client commands wip_sheet traveler result_file lot_reports
   EXTERNAL fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json)
 
 cohort_add_executable(cohort LAYER services_cli SOURCES app/main.cpp DEPS cli)

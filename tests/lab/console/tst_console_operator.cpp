@@ -187,7 +187,7 @@ class TstConsoleOperator : public QObject {
     for (const char* value : {"99,5", "101.2", "118", "100,4"}) hands().enter(value);
     const auto* const cell = hands().find<QLineEdit>("thickness, slot 2, site 3");
     QVERIFY(cell != nullptr);
-    QCOMPARE(static_cast<const TouchEdit*>(cell)->status(), ValueStatus::kTooHigh);
+    QCOMPARE(static_cast<const TouchEdit*>(cell)->status(), operate::ValueStatus::kTooHigh);
     QVERIFY(!hands().canTap("Track out and hold"));
     hands().enter("98,9");
     QCOMPARE(hands().focusName(), QStringLiteral("Scan"));

@@ -19,4 +19,4 @@ cohort_add_test(tst_traveler LABEL unit SOURCES tst_traveler.cpp DEPS base dispa
 cohort_add_test(tst_lot_comparison LABEL unit SOURCES tst_lot_comparison.cpp DEPS base cli)
 cohort_add_test(tst_import_retention LABEL unit SOURCES tst_import_retention.cpp DEPS base sensors cli)
 cohort_add_test(tst_lot_records LABEL unit SOURCES tst_lot_records.cpp DEPS base dispatch scheduling lot_archive_file lot_reports)
-cohort_add_test(tst_result_file LABEL unit SOURCES tst_result_file.cpp DEPS base lot_reports)
+cohort_add_test(tst_result_file LABEL unit SOURCES tst_result_file.cpp DEPS base result_file)

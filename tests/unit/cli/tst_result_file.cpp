@@ -3,7 +3,7 @@
 
 #include <QTest>
 
-#include "services/programs/cli/records/result_file.h"
+#include "services/clients/result_file/result_file.h"
 
 using namespace cohort;
 
@@ -14,8 +14,8 @@ std::string read_results(const std::string& text, const sensors::Layout& layout 
   lot.lot = "L7";
   lot.wafer_slots = {{1, "K-A"}, {2, "K-B"}};
   lot.next_step = {.values = {{"film", "µm"}}, .awaits_track_out = true};
-  const auto results =
-      cli::read_result_file(table::TableFile::from_bytes(text, "f.csv").value(), layout, lot);
+  const auto results = services::results::read_result_file(
+      table::TableFile::from_bytes(text, "f.csv").value(), layout, lot);
   return results ? fmt::format("{}", fmt::join(results->items(), " ")) : results.error().text;
 }
 
@@ -39,7 +39,7 @@ class TestResultFile : public QObject {
                           {{"name-column", {"Item"}}, {"column", {"film=THK"}}}),
              "film@1=4");
     const sensors::Layout layout{{"column", {"film=T1,T2"}}, {"ignore-units", {"true"}}};
-    const auto options = cli::result_layout_options();
+    const auto options = services::results::result_layout_options();
     QCOMPARE(
         sensors::parse_layout_file(sensors::format_layout_file(layout, options, "x"), "f", options)
             .value(),

@@ -5,15 +5,16 @@
 
 #include <QtTest>
 
-#include "services/programs/cli/traveler/printed_page.h"
-#include "services/programs/cli/traveler/tool_labels.h"
-#include "services/programs/cli/traveler/traveler_page.h"
+#include "services/clients/traveler/printed_page.h"
+#include "services/clients/traveler/tool_labels.h"
+#include "services/clients/traveler/traveler_page.h"
 #include "unit/dispatch/manual_line.h"
 
 using namespace cohort;
 
 namespace {
 
+namespace traveler = services::traveler;
 using services::scheduling::LotDetail;
 using services::scheduling::ModelVersions;
 using services::scheduling::StepRow;
@@ -53,7 +54,7 @@ LotDetail traveler_lot() {
 }
 
 QString traveler_text(const LotDetail& lot, const ModelVersions& models = traveler_models()) {
-  return QString::fromStdString(cli::traveler_page(lot, models, {}).value());
+  return QString::fromStdString(traveler::traveler_sheet(lot, models, {}).value());
 }
 
 QStringList decode_barcodes(const QString& page) {
@@ -86,11 +87,11 @@ class TstTraveler : public QObject {
     }
     QCOMPARE(decode_barcodes(traveler_text(traveler_lot())),
              QStringList({"CODE-128:2026/07-114.01", "CODE-128:BOX_12"}));
-    const std::string labels = cli::tool_labels_page(traveler_models().model, {}).value();
+    const std::string labels = traveler::tool_labels_sheet(traveler_models().model, {}).value();
     QCOMPARE(decode_barcodes(QString::fromStdString(labels)),
              QStringList({"CODE-128:WET-1", "CODE-128:WET-2", "CODE-128:OVEN", "CODE-128:LITHO"}));
     const std::string longest = "a" + std::string(31, '7') + std::string(32, 'Z');
-    QCOMPARE(decode_barcodes(QString::fromStdString(cli::barcode_figure("", longest).value())),
+    QCOMPARE(decode_barcodes(QString::fromStdString(traveler::barcode_figure("", longest).value())),
              QStringList(QString::fromStdString("CODE-128:" + longest)));
   }
 
@@ -124,7 +125,7 @@ class TstTraveler : public QObject {
     LotDetail lot = traveler_lot();
     lot.route_version = 7;
     ModelVersions models = traveler_models();
-    QVERIFY(!cli::traveler_page(lot, models, {}));
+    QVERIFY(!traveler::traveler_sheet(lot, models, {}));
     models.earlier_routes = {{7, "private", models.model.routes[0]}};
     models.earlier_routes[0].route.step_specs[4].instructions = "Half speed.";
     const QString page = traveler_text(lot, models);
@@ -141,8 +142,8 @@ class TstTraveler : public QObject {
   }
 
   void unknownStationOrUnprintableName_isRefused() {
-    QVERIFY(!cli::tool_labels_page(traveler_models().model, {"OVEN", "NOPE"}));
-    QVERIFY(!cli::barcode_figure("Lot", "caf\u00e9"));
+    QVERIFY(!traveler::tool_labels_sheet(traveler_models().model, {"OVEN", "NOPE"}));
+    QVERIFY(!traveler::barcode_figure("Lot", "caf\u00e9"));
   }
 };
 

@@ -41,3 +41,4 @@ cohort_add_test(tst_metrics LABEL unit
   DEPS mes_gateway wire base)
 # Times labelled UTC must not depend on the host's time zone.
 set_property(TEST tst_alarm_notification tst_history_gateway APPEND PROPERTY ENVIRONMENT TZ=JST-9)
+cohort_add_test(tst_operate LABEL unit SOURCES tst_operate.cpp DEPS base wire gate operate)

@@ -7,15 +7,18 @@
 #include "platform/config/files.h"
 #include "platform/config/output_file.h"
 #include "services/clients/authorization/seal.h"
+#include "services/clients/result_file/result_file.h"
 #include "services/programs/cli/lots/scheduling_calls.h"
 #include "services/programs/cli/output_path.h"
-#include "services/programs/cli/records/result_file.h"
 
 namespace cohort::cli {
 namespace {
 
 namespace catalog = services::catalog;
 namespace scheduling = services::scheduling;
+using services::results::FileResults;
+using services::results::read_result_file;
+using services::results::result_layout_options;
 
 constexpr std::size_t kMaxResultFileBytes = std::size_t{64} << 20U;
 

@@ -1,17 +1,19 @@
 // The commands `lots traveler` and `stations labels`, which write printable pages.
 #include "platform/config/files.h"
+#include "services/clients/traveler/printed_page.h"
+#include "services/clients/traveler/tool_labels.h"
+#include "services/clients/traveler/traveler_page.h"
 #include "services/programs/cli/command.h"
 #include "services/programs/cli/commands.h"
 #include "services/programs/cli/lots/lot_lookup.h"
 #include "services/programs/cli/lots/spellings.h"
 #include "services/programs/cli/output_path.h"
-#include "services/programs/cli/traveler/tool_labels.h"
-#include "services/programs/cli/traveler/traveler_page.h"
 
 namespace cohort::cli {
 namespace {
 
 namespace scheduling = services::scheduling;
+namespace printing = services::traveler;
 
 struct PrintOptions {
   std::string html;
@@ -23,10 +25,11 @@ struct PrintOptions {
   }
 };
 
-Exit save_printed_page(const Context& context, const Result<std::string>& page,
-                       const std::string& path) {
-  if (!page) return failed(context, page.error(), false);
-  if (const Result<void> saved = config::write_file(path, *page); !saved) {
+Exit save_printed_page(const Context& context, const std::string& title,
+                       const Result<std::string>& sheet, const std::string& path) {
+  if (!sheet) return failed(context, sheet.error(), false);
+  if (const Result<void> saved = config::write_file(path, printing::printed_page(title, *sheet));
+      !saved) {
     // A local I/O error must not be mistaken for an unreachable plant.
     return failed(context, {Errc::kRefused, saved.error().text}, false);
   }
@@ -62,7 +65,8 @@ task::Task<Exit> save_traveler(Context context, PrintOptions options) {
   }
   if (auto allowed = warn_about(context, lot->lost_periods); !allowed)
     co_return failed(context, allowed.error(), false);
-  co_return save_printed_page(context, traveler_page(*lot, *models, calendar()), options.html);
+  co_return save_printed_page(context, "Traveler for lot " + lot->lot,
+                              printing::traveler_sheet(*lot, *models, calendar()), options.html);
 }
 
 task::Task<Exit> save_tool_labels(Context context, PrintOptions options) {
@@ -71,7 +75,8 @@ task::Task<Exit> save_tool_labels(Context context, PrintOptions options) {
   }
   const auto models = co_await scheduling::ask_model(context.process());
   if (!models) co_return failed_at(context, scheduling::kGroup, models.error(), false);
-  co_return save_printed_page(context, tool_labels_page(models->model, options.stations),
+  co_return save_printed_page(context, "Tool labels",
+                              printing::tool_labels_sheet(models->model, options.stations),
                               options.html);
 }
 

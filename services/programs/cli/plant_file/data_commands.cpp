@@ -29,6 +29,11 @@ std::string identify_disk(std::filesystem::path path) {
   return std::filesystem::exists(block / "partition", error) ? block.parent_path() : block;
 }
 
+std::filesystem::path own_program() {
+  std::error_code ignored;  // Without this path, starting a script fails with a message.
+  return std::filesystem::read_symlink("/proc/self/exe", ignored);
+}
+
 struct DataOptions {
   std::filesystem::path file;
   std::filesystem::path folder;
@@ -59,22 +64,13 @@ Exit run_data_script(const std::string& verb, const DataOptions& options,
       return Exit::kUsage;
     }
   }
-  std::error_code ignored;  // Without this path, starting the script fails with a message.
-  const auto self = std::filesystem::read_symlink("/proc/self/exe", ignored);
-  const auto script = self.parent_path().parent_path() / "share/cohort/deploy/local_plant.py";
-  std::vector<std::string> words = {"python3", script, verb, "--cohort=" + self.string()};
+  std::vector<std::string> words = {verb, "--cohort=" + own_program().string()};
   if (!file.empty()) words.push_back("--file=" + file.string());
   if (!options.folder.empty()) words.push_back("--folder=" + options.folder.string());
   if (options.is_scheduled) words.emplace_back("--scheduled");
   if (invocation.yes) words.emplace_back("--yes");
   if (invocation.json) words.emplace_back("--json");
-  std::vector<char*> arguments;
-  arguments.reserve(words.size() + 1);
-  for (std::string& word : words) arguments.push_back(word.data());
-  arguments.push_back(nullptr);
-  ::execvp(arguments.front(), arguments.data());
-  printer.problem(fmt::format("cannot run python3: {}; install it", std::strerror(errno)));
-  return Exit::kRefused;
+  return run_deploy_script("local_plant.py", std::move(words), printer);
 }
 
 Command<DataOptions> add_data_command(CLI::App& plant, Invocation& invocation,
@@ -111,6 +107,18 @@ task::Task<Exit> list_lost_periods(Context context) {
 }
 
 }  // namespace
+
+Exit run_deploy_script(const std::string& name, std::vector<std::string> words, Printer& printer) {
+  const auto script = own_program().parent_path().parent_path() / "share/cohort/deploy" / name;
+  words.insert(words.begin(), {"python3", script});
+  std::vector<char*> arguments;
+  arguments.reserve(words.size() + 1);
+  for (std::string& word : words) arguments.push_back(word.data());
+  arguments.push_back(nullptr);
+  ::execvp(arguments.front(), arguments.data());
+  printer.problem(fmt::format("cannot run python3: {}; install it", std::strerror(errno)));
+  return Exit::kRefused;
+}
 
 void warn_about_shared_disk(const config::PlantFile& plant, const std::filesystem::path& folder,
                             Printer& printer) {

@@ -26,6 +26,7 @@
 #include "services/programs/cli/plant_file/plant_warnings.h"
 #include "services/programs/cli/plant_file/retention_estimate.h"
 #include "services/programs/cli/plant_file/sensor_checks.h"
+#include "services/programs/cli/plant_file/terminal_command.h"
 #include "services/programs/cli/show.h"
 #include "services/programs/cli/simulate/simulated_fab.h"
 #include "services/running/gateways/config/gateway_file.h"
@@ -327,6 +328,7 @@ void add_plant_file_commands(CLI::App& app, Invocation& invocation) {
   add_plant_new_command(*plant, invocation);
   add_plant_convert_command(*plant, invocation);
   add_plant_run_command(*plant, invocation);
+  add_plant_terminal_command(*plant, invocation);
   add_plant_data_commands(*plant, invocation);
 
   const auto file = std::make_shared<std::filesystem::path>();

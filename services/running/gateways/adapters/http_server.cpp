@@ -53,6 +53,8 @@ struct HttpServer::State : std::enable_shared_from_this<HttpServer::State> {
   void serve(tcp::socket socket) {
     if (places.use_count() > static_cast<long>(kConnections)) return;
     net::close_on_exec(socket.native_handle());
+    boost::system::error_code ignored;  // A client that has already left has no address.
+    std::string peer = socket.remote_endpoint(ignored).address().to_string();
     auto stream = plain_stream(std::move(socket));
     if (certificate) {
       const net::CertificateLoader::Update update = certificate->update();
@@ -62,11 +64,12 @@ struct HttpServer::State : std::enable_shared_from_this<HttpServer::State> {
       }
       stream = secure_stream(std::move(stream), certificate->context());
     }
-    start_http_session(std::move(stream), handler, places);
+    start_http_session(std::move(stream), {handler, places, std::move(peer), large_bodies});
   }
 
   net::Runtime& runtime;
   Handler handler;
+  LargeBodies large_bodies;
   std::optional<net::CertificateLoader> certificate;
   std::function<void(const std::string&)> log;
   tcp::acceptor acceptor;
@@ -84,6 +87,7 @@ HttpServer::~HttpServer() {
 Result<std::unique_ptr<HttpServer>> HttpServer::open(net::Runtime& runtime,
                                                      HttpServerOptions options, Handler handler) {
   auto state = std::make_shared<State>(runtime, std::move(handler));
+  state->large_bodies = options.large_bodies;
   if (!options.certificate.empty()) {
     const net::CertificateLoader& loader = state->certificate.emplace(
         net::CertificateFiles{.certificate = options.certificate, .key = options.key});

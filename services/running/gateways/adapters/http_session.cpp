@@ -1,11 +1,13 @@
 #include "services/running/gateways/adapters/http_session.h"
 
+#include <algorithm>
 #include <boost/asio/write.hpp>
 #include <boost/beast/core/flat_buffer.hpp>
 #include <boost/beast/http/parser.hpp>
 #include <boost/beast/http/read.hpp>
 #include <boost/beast/http/string_body.hpp>
 #include <boost/beast/http/write.hpp>
+#include <cctype>
 #include <optional>
 #include <string>
 
@@ -29,9 +31,8 @@ std::string bearer_token(const std::string& authorization) {
 /// One HTTP connection. Pending operations keep the session alive.
 class HttpSession : public std::enable_shared_from_this<HttpSession> {
  public:
-  HttpSession(std::unique_ptr<HttpStream> stream, HttpServer::Handler handler,
-              std::shared_ptr<void> place)
-      : stream_(std::move(stream)), handler_(std::move(handler)), place_(std::move(place)) {}
+  HttpSession(std::unique_ptr<HttpStream> stream, HttpSessionOptions options)
+      : stream_(std::move(stream)), options_(std::move(options)) {}
 
   void start() {
     stream_->open([self = shared_from_this()] { self->read(); });
@@ -42,7 +43,8 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
     is_head_ = false;
     parser_.emplace();
     parser_->header_limit(HttpServer::kHeaderBytes);
-    parser_->body_limit(HttpServer::kBodyBytes);
+    body_limit_ = std::max(HttpServer::kBodyBytes, options_.large_bodies.max_bytes);
+    parser_->body_limit(body_limit_);
     stream_->expires_after(HttpServer::kIdle);
     http::async_read_header(*stream_, buffer_, *parser_,
                             [self = shared_from_this()](beast::error_code error, std::size_t) {
@@ -53,6 +55,12 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
   void on_header(beast::error_code error) {
     if (error || parser_->is_done()) return on_read(error);
     const auto& message = parser_->get();
+    if (!message.target().starts_with("/" + options_.large_bodies.root + "/")) {
+      body_limit_ = HttpServer::kBodyBytes;
+      parser_->body_limit(body_limit_);
+      if (parser_->content_length().value_or(0) > body_limit_)
+        return on_read(http::error::body_limit);
+    }
     // RFC 9110, section 10.1.1, requires a server to ignore the expectation in HTTP/1.0.
     if (message.version() < 11 || !beast::iequals(message[http::field::expect], "100-continue")) {
       return read_body();
@@ -76,9 +84,8 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
     if (!error) return hand_over();
     // Send an error response if the request is invalid, but not if the connection was closed.
     if (error == http::error::body_limit) {
-      return refuse(
-          413, "too-large",
-          "the request body exceeds " + std::to_string(HttpServer::kBodyBytes) + " bytes");
+      return refuse(413, "too-large",
+                    "the request body exceeds " + std::to_string(body_limit_) + " bytes");
     }
     if (error == http::error::header_limit) {
       return refuse(
@@ -105,12 +112,19 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
     request.body = message.body();
     request.key = std::string(message["Idempotency-Key"]);
     request.token = bearer_token(std::string(message[http::field::authorization]));
+    request.peer = options_.peer;
+    for (const auto& field : message) {
+      std::string name(field.name_string());
+      for (char& letter : name)
+        letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+      request.headers[name] = std::string(field.value());
+    }
     const std::string_view target(message.target().data(), message.target().size());
     if (!read_target(target, request)) {
       return write(problem(400, "malformed", "the request target is not a valid path"));
     }
     stream_->expires_never();  // Disable the stream timeout, because the handler has its own.
-    handler_(std::move(request), [self = shared_from_this()](HttpResponse response) {
+    options_.handler(std::move(request), [self = shared_from_this()](HttpResponse response) {
       self->write(std::move(response));
     });
   }
@@ -137,8 +151,8 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
   }
 
   std::unique_ptr<HttpStream> stream_;
-  HttpServer::Handler handler_;
-  std::shared_ptr<void> place_;
+  HttpSessionOptions options_;
+  std::uint64_t body_limit_ = 0;
   beast::flat_buffer buffer_;
   std::optional<http::request_parser<http::string_body>> parser_;
   http::response<http::string_body> response_;
@@ -148,9 +162,8 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
 
 }  // namespace
 
-void start_http_session(std::unique_ptr<HttpStream> stream, HttpServer::Handler handler,
-                        std::shared_ptr<void> place) {
-  std::make_shared<HttpSession>(std::move(stream), std::move(handler), std::move(place))->start();
+void start_http_session(std::unique_ptr<HttpStream> stream, HttpSessionOptions options) {
+  std::make_shared<HttpSession>(std::move(stream), std::move(options))->start();
 }
 
 }  // namespace cohort::services::gateways

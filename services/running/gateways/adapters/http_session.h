@@ -8,8 +8,14 @@
 
 namespace cohort::services::gateways {
 
-/// Answers the requests of a client until either side ends. `place` is held so long.
-void start_http_session(std::unique_ptr<HttpStream> stream, HttpServer::Handler handler,
-                        std::shared_ptr<void> place);
+struct HttpSessionOptions {
+  HttpServer::Handler handler;
+  std::shared_ptr<void> place;  ///< Held until the connection ends.
+  std::string peer;
+  LargeBodies large_bodies;
+};
+
+/// Answers the requests of a client until either side ends.
+void start_http_session(std::unique_ptr<HttpStream> stream, HttpSessionOptions options);
 
 }  // namespace cohort::services::gateways

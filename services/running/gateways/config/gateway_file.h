@@ -24,13 +24,22 @@ struct WebSettings {
   std::filesystem::path certificate = {};  ///< absolute; empty: no TLS
   std::filesystem::path key = {};
   double requests_per_second = 50;  ///< of each account
+  bool operator==(const WebSettings&) const = default;
 };
 
 /// [gateways.mes]: the interface for a MES.
 struct MesSettings : WebSettings {
   std::string user = {};  ///< of the plant's people, by whom the gateway commands; empty: none
   std::filesystem::path password_file = {};  ///< absolute
+  bool has_terminal = false;  ///< True if the gateway also serves the browser terminal.
+  std::vector<std::string> host_names =
+      {};                          ///< The terminal's names besides `address`, in lower case.
+  std::int64_t idle_minutes = 15;  ///< Time without input after which a terminal locks.
+  bool operator==(const MesSettings&) const = default;
 };
+
+/// Returns the file in which a site's gateway publishes the address of its browser terminal.
+std::filesystem::path terminal_address_path(const config::PlantFile& plant, SiteId site);
 
 /// [gateways.mqtt]: the broker to publish to.
 struct MqttSettings {

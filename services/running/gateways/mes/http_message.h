@@ -14,6 +14,14 @@ struct HttpRequest {
   std::string token;                         ///< of "Authorization: Bearer"; empty: none
   std::string key;                           ///< of "Idempotency-Key"; empty: none
   std::string body;
+  std::map<std::string, std::string> headers = {};  ///< Keyed by their names in lower case.
+  std::map<std::string, std::string> form = {};  ///< The decoded body of a request to the terminal.
+  std::string peer = {};                         ///< The client's IP address.
+
+  /// Returns an empty string for an absent header.
+  std::string header(const std::string& name) const {
+    return headers.contains(name) ? headers.at(name) : std::string();
+  }
 };
 
 struct HttpResponse {
