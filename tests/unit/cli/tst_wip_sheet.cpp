@@ -55,7 +55,7 @@ class TstWipSheet : public QObject {
         xml += fmt::format("<c t='inlineStr'><is><t>{}</t></is></c>", text);
       return xml;
     };
-    const auto read = [&cells](const char* second_lot) {
+    const auto read = [&cells](const char* second_lot, bool is_release4_plant = false) {
       const table::SampleWorkbook book{
           .rows = fmt::format("<row>{}</row><row><c s='1'><v>2701.1</v></c>{}</row><row><c "
                               "s='1'><v>{}</v></c>{}</row>",
@@ -63,13 +63,16 @@ class TstWipSheet : public QObject {
                               second_lot, cells({"10", "1"})),
           .styles = "<cellXfs><xf/><xf numFmtId='2'/></cellXfs>",
           .merged = "<mergeCells><mergeCell ref='D2:D3'/></mergeCells>"};
-      return read_wip_text(book.bytes());
+      return read_wip_text(book.bytes(), {.product = "P", .is_release4_plant = is_release4_plant});
     };
     const WipReading reading = read("2701.11");
     QCOMPARE(reading.error, "");
     QCOMPARE(reading.lots.at(0).lot, "2701.10");
     QCOMPARE(reading.lots.at(1).hold, "haze");
     QVERIFY(read("2701.111").error.contains("3:A: '2701.111' is displayed as 2701.11"));
+    const WipReading old_plant = read("2701.111", /*is_release4_plant=*/true);
+    QCOMPARE(old_plant.lots.at(1).lot, "2701.11");
+    QVERIFY(old_plant.report.warnings.back().ends_with("It is imported as 2701.11"));
   }
 
   void everyColumn_reachesTheBookCommand() {

@@ -6,6 +6,7 @@
 #include <map>
 #include <memory>
 
+#include "platform/base/editions.h"
 #include "platform/config/files.h"
 #include "services/catalog/causes.h"
 #include "services/programs/cli/arguments.h"
@@ -160,7 +161,8 @@ void add_lot_import_command(CLI::App& lots, Invocation& invocation) {
   command->add_flag("--yes", invocation.yes, "do not ask for confirmation");
   command->callback([&invocation, wip] {
     invocation.changes = invocation.foresees = true;
-    invocation.prepare = [wip](Invocation& prepared, const config::PlantFile&) {
+    invocation.prepare = [wip](Invocation& prepared, const config::PlantFile& file) {
+      wip->sheet.is_release4_plant = file.plant.edition == kNoEdition;
       return read_wip_file(*wip, prepared);
     };
     invocation.preview = [wip](Context context) {

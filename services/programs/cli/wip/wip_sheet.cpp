@@ -147,8 +147,16 @@ class WipRowReader {
                          field == kOperation || field == kWaferIds;
       if (!is_id || column >= row.cells.size()) continue;
       table::InputCell& cell = row.cells[column];
-      if (cell.is_doubtful()) fail(field, table::describe_appearance(cell));
-      cell.text = cell.as_id();
+      const bool is_rounded = cell.appearance == table::Appearance::kRounded;
+      if (options_.is_release4_plant &&
+          (is_rounded || cell.appearance == table::Appearance::kHidden)) {
+        report_.warnings.push_back(fmt::format(
+            "{}: {}. It is imported as {}", location(field), table::describe_appearance(cell),
+            table::excerpt(is_rounded ? cell.displayed : cell.text)));
+      } else if (cell.is_doubtful()) {
+        fail(field, table::describe_appearance(cell));
+      }
+      cell.text = is_rounded ? cell.displayed : cell.as_id();
     }
   }
 

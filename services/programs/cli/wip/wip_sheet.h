@@ -17,6 +17,8 @@ struct WipSheetOptions {
   std::vector<std::string> columns = {};
   std::string product = {};                   ///< Product of the rows that name none.
   services::catalog::Calendar calendar = {};  ///< Supplies the time zone of dates.
+  /// True if the plant has no edition. A hidden or rounded ID then causes only a warning.
+  bool is_release4_plant = false;
 };
 
 /// Replaces the spaces in a lot name or box ID, which cannot have any: "Box #3" becomes "Box-3".
