@@ -192,6 +192,7 @@ Result<void> Table::scan(const TableOptions& options) {
   if (!layout_.header_rows.empty()) last_line_above_data_ = layout_.header_rows.back().line;
   rewind();
   std::size_t min_cells = kMaxColumns;
+  std::size_t bytes = 0;
   for (Row row, above;;) {
     const auto read = next(row);
     if (is_fatal(read)) return std::unexpected(locate(read.error(), row.line));
@@ -206,6 +207,10 @@ Result<void> Table::scan(const TableOptions& options) {
     if (read) detector.add(row);
     if (read) min_cells = std::min(min_cells, row.cells.size());
     if (++layout_.data_rows == options.max_scanned_rows) break;
+    if (read && options.max_scanned_bytes > 0) {
+      for (const InputCell& cell : row.cells) bytes += cell.text.size();
+      if (bytes > options.max_scanned_bytes) break;
+    }
     if (layout_.data_rows % kRowsPerProgressCall == 0 && options.on_progress)
       options.on_progress(row.line);
     std::swap(row, above);

@@ -55,6 +55,7 @@ struct TableOptions {
   /// Number of data rows after which open() stops counting them and examining their formats, for
   /// callers that refuse longer tables. Zero for no limit.
   std::int64_t max_scanned_rows = 0;
+  std::size_t max_scanned_bytes = 0;  ///< The same for the total size of the cells' texts.
 };
 
 /// The last row of a log, if it has no line end. Its last cell may be cut off.

@@ -37,6 +37,10 @@ constexpr std::string_view kNotTools =
 constexpr std::string_view kNotLimits =
     "time wait queue q control lcl ucl temp temperature batch lots slot slots wafers doc document "
     "ref reference no id date";
+constexpr std::string_view kLimitWords =
+    "spec specs specification limit limits criteria criterion acceptance accept tolerance tol "
+    "target "
+    "nominal lsl usl";
 constexpr WordRule kOpRule{Column::kOp, "op oper operation step seq sequence no nr num number item",
                            Content::kLabels, "time mask recipe tool lot wafers from next rework"};
 
@@ -135,6 +139,7 @@ bool fits_cell(std::string_view text, Content content) {
   if (content == Content::kNumbers) return is_number;
   if (content == Content::kRisingNumbers) return is_number && syntax.unit.empty();
   if (content == Content::kDurations) return is_number && minutes_per_unit(syntax.unit);
+  if (content == Content::kSettings) return has_setting(text);
   if (content == Content::kLimits) return looks_like_limits(text);
   if (content == Content::kTitles && looks_like_limits(text)) return false;
   if (content == Content::kLabels) {
@@ -156,6 +161,22 @@ bool has_limits_in_row(const table::Row& row, const ColumnMap& found) {
 bool is_column_empty(std::span<const table::Row> rows, std::size_t index) {
   return std::ranges::all_of(
       rows, [index](const table::Row& row) { return is_blank_cell(row.text(index)); });
+}
+
+/// Also counts an unknown column that has numbers, which may be limits under a foreign heading.
+bool may_have_limits(const table::Row& header, std::span<const table::Row> rows,
+                     const ColumnMap& found) {
+  using enum Column;
+  std::set<std::size_t> known;
+  for (const auto& [column, indexes] : found) {
+    if (std::ranges::count(std::array{kSpec, kLsl, kUsl, kTarget, kUnit}, column) > 0) return true;
+    known.insert(indexes.begin(), indexes.end());
+  }
+  for (std::size_t i = 0; i < header.cells.size(); ++i) {
+    if (!known.contains(i) && !is_column_empty(rows, i) && has_content(rows, i, Content::kNumbers))
+      return true;
+  }
+  return false;
 }
 
 }  // namespace
@@ -205,8 +226,53 @@ void infer_columns(const table::Row& header, std::span<const table::Row> rows, S
       }
       found[rule.column].push_back(i);
       choice.inferred.insert(i);
+      if (rule.words.empty()) choice.guessed.insert(i);
       taken.insert(i);
     }
+  }
+}
+
+void drop_guesses(const table::Row& header, std::span<const table::Row> rows,
+                  const std::set<std::size_t>& mapped, ColumnChoice& choice) {
+  using enum Column;
+  ColumnMap& found = choice.columns;
+  const auto drop_if = [&](Column column, const auto& is_guess) {
+    if (!found.contains(column)) return;
+    const std::size_t index = found.at(column).front();
+    if (mapped.contains(index) || !is_guess(index)) return;
+    found.erase(column);
+    choice.inferred.erase(index);
+  };
+  const auto says = [&header](std::size_t i, std::string_view words) {
+    return has_any_word(words_of(header.text(i)), words);
+  };
+  for (const Column column : {kOp, kTitle, kTime, kParameter, kSpec}) {
+    // Rising numbers in the first column are safe as labels, whatever they count.
+    drop_if(column,
+            [&](std::size_t i) { return choice.guessed.contains(i) && (column != kOp || i > 0); });
+  }
+  // "Pressure range" and "Max power" are settings.
+  for (const Column column : {kSpec, kLsl, kUsl}) {
+    drop_if(column, [&](std::size_t i) {
+      return choice.inferred.contains(i) && !found.contains(kParameter) && !says(i, kLimitWords);
+    });
+  }
+  const bool has_limits = may_have_limits(header, rows, found);
+  drop_if(kParameter, [&](std::size_t i) {
+    if (says(i, "parameter parameters")) {
+      return (has_content(rows, i, Content::kSettings) && !is_column_empty(rows, i)) ||
+             (!has_limits && choice.inferred.contains(i));
+    }
+    return !has_limits && !says(i, "measurement measurements measure characteristic") &&
+           (!has_content(rows, i, Content::kLimits) || is_column_empty(rows, i));
+  });
+  // A "Stage" that numbers the rows is their label.
+  if (!found.contains(kOp) && found.contains(kModule) &&
+      !mapped.contains(found.at(kModule).front()) &&
+      has_content(rows, found.at(kModule).front(), Content::kRisingNumbers)) {
+    choice.inferred.insert(found.at(kModule).front());
+    found[kOp] = found.at(kModule);
+    found.erase(kModule);
   }
 }
 

@@ -19,6 +19,7 @@ enum class Content : std::uint8_t {
   kRisingNumbers,
   kNumbers,
   kDurations,     ///< Numbers with a unit of time.
+  kSettings,      ///< Texts with a value, such as "O2, 100 W".
   kLimits,        ///< Tolerances, ranges or bounds.
   kBesideLimits,  ///< Names in the same rows as the limits.
 };
@@ -31,6 +32,11 @@ bool has_content(std::span<const table::Row> rows, std::size_t index, Content co
 /// Gives meanings to the columns that are not in `taken`, and adds them to `choice`.
 void infer_columns(const table::Row& header, std::span<const table::Row> rows, SheetKind kind,
                    std::set<std::size_t> taken, ColumnChoice& choice);
+
+/// Takes back the meanings that a column of process settings or labels could have received too.
+/// Only a plant without an edition keeps them. `mapped` has the columns that --column names.
+void drop_guesses(const table::Row& header, std::span<const table::Row> rows,
+                  const std::set<std::size_t>& mapped, ColumnChoice& choice);
 
 /// Returns true for a heading such as "Comments", whose cells make sense without it.
 bool is_prose_heading(std::string_view heading);

@@ -345,11 +345,32 @@ std::string trailing_time_unit(std::string_view heading) {
   return !words.empty() && minutes_per_unit(words.back()) ? words.back() : std::string();
 }
 
+std::vector<std::string> split_column_options(const std::vector<std::string>& options) {
+  std::vector<std::string> single;
+  for (const std::string& option : options) {
+    const std::string kind = option.substr(0, option.find('.') + 1);
+    single.emplace_back();
+    for (std::string_view rest = option; !rest.empty(); rest.remove_prefix(1)) {
+      // Any other comma belongs to a heading.
+      const auto is_next = [rest](std::string_view name) {
+        return rest.contains('=') && compact(rest.substr(0, rest.find('='))) == compact(name);
+      };
+      if (rest.front() == ',' && std::ranges::any_of(kColumnNames, is_next)) {
+        single.push_back(kind);
+      } else {
+        single.back() += rest.front();
+      }
+    }
+  }
+  return single;
+}
+
 Settings::Settings(const SheetOptions& options, ConversionLog& log)
     : columns(parse_column_settings(options.columns, "--column", "routes.Tool=Machine", log)),
       units(parse_column_settings(options.units, "--unit", "routes.Time=min", log)),
       defaults(parse_column_settings(options.defaults, "--default", "routes.Route=CMOS", log)),
       fill_down(parse_column_settings(options.fill_down, "--fill-down", "routes.Tool", log)),
+      unclear(parse_column_settings(options.unclear, "--unclear", "routes.Spec=warn", log)),
       decimal_mark(options.decimal_mark),
       previous_route(options.previous_route) {
   for (const std::string& text : options.sheets) {
@@ -370,6 +391,15 @@ Settings::Settings(const SheetOptions& options, ConversionLog& log)
         fmt::format("--unit {}.{}={} is invalid; give s, min, h or d for routes.Time, "
                     "routes.MaxWaitBefore or routes.MaxWaitAfter",
                     name_of(unit.kind), name_of(unit.column), table::excerpt(unit.value)));
+  }
+  for (const Setting& reading : unclear) {
+    const bool is_tool = reading.kind == SheetKind::kRoutes && reading.column == Column::kTool;
+    if (is_tool && table::is_one_of(reading.value, {"alternatives", "one"})) continue;
+    if (reading.column == Column::kSpec && reading.value == "warn") continue;
+    log.error(
+        fmt::format("--unclear {}.{}={} is invalid; give routes.Tool=alternatives, "
+                    "routes.Tool=one, routes.Spec=warn or measurements.Spec=warn",
+                    name_of(reading.kind), name_of(reading.column), table::excerpt(reading.value)));
   }
 }
 
@@ -418,6 +448,9 @@ ColumnChoice match_columns(const table::Row& header, std::span<const table::Row>
     taken.insert(candidates.front());
   }
   infer_columns(header, rows, kind, std::move(taken), choice);
+  if (kind == SheetKind::kRoutes && !settings.is_release4_plant && !rows.empty()) {
+    drop_guesses(header, rows, mapped, choice);
+  }
   const bool has_default_name =
       find_setting(settings.defaults, kind, Column::kParameter) != nullptr;
   if (kind == SheetKind::kRoutes && !has_default_name) {

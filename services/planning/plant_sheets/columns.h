@@ -77,6 +77,9 @@ struct Setting {
   std::string value;
 };
 
+/// Turns each "routes.Tool=A,Time=B" into "routes.Tool=A" and "routes.Time=B".
+std::vector<std::string> split_column_options(const std::vector<std::string>& options);
+
 struct Settings {
   /// Parses the options, and logs an error for each invalid one.
   Settings(const SheetOptions& options, ConversionLog& log);
@@ -86,6 +89,7 @@ struct Settings {
   std::vector<Setting> units;
   std::vector<Setting> defaults;
   std::vector<Setting> fill_down;
+  std::vector<Setting> unclear;
   std::optional<table::DecimalMark> decimal_mark;
   std::string previous_route = {};  ///< As in SheetOptions.
   /// True if the plant file has no edition. Unchanged sheets must then leave it unchanged.
@@ -106,7 +110,8 @@ struct ColumnChoice {
   ColumnMap columns;
   /// The columns that were chosen by single words of their headings, or by their cells.
   std::set<std::size_t> inferred = {};
-  std::int64_t subheading_line = 0;  ///< Line of a second row of headings, or zero.
+  std::set<std::size_t> guessed = {};  ///< Those inferred columns whose headings say nothing.
+  std::int64_t subheading_line = 0;    ///< Line of a second row of headings, or zero.
 };
 
 /// Assigns the headings to columns: by --column, then by their common names, then by inference.

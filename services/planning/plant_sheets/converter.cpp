@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "services/planning/plant_sheets/columns.h"
 #include "services/planning/plant_sheets/flow_reader.h"
 #include "services/planning/plant_sheets/plant_tables.h"
 #include "services/planning/plant_sheets/plant_template.h"
@@ -77,7 +78,9 @@ std::optional<ConvertedPlant> convert_sheets(const SheetFiles& files, const Shee
     start =
         fmt::format(kNewPlant, format_plant_settings(target.plant_name, false), kOptionsComment);
   }
-  SheetOptions all_options = update_options(options, target.forgets_options, start, log);
+  SheetOptions given = options;
+  given.columns = split_column_options(options.columns);
+  SheetOptions all_options = update_options(given, target.forgets_options, start, log);
   const std::vector<std::string> routes = PlantText(start).marked_names("fab.routes");
   if (routes.size() == 1) all_options.previous_route = routes.front();
   if (!is_new) all_options.previous_model = &before->model;

@@ -9,8 +9,10 @@
 
 #include "services/planning/plant_sheets/column_inference.h"
 #include "services/planning/plant_sheets/names.h"
+#include "services/planning/plant_sheets/recipes.h"
 #include "services/planning/plant_sheets/romanize.h"
 #include "services/planning/plant_sheets/spec_text.h"
+#include "services/planning/plant_sheets/spec_words.h"
 
 namespace cohort::services::sheets {
 namespace {
@@ -95,6 +97,16 @@ std::optional<double> parse_range_end(std::string_view text, std::string_view co
     return std::nullopt;
   return parse_worded_duration(fmt::format(
       "{} {}", range.high->digits, range.high->unit.empty() ? column_unit : range.high->unit));
+}
+
+/// Returns the only duration in a list of settings such as "10 min, 60 °C", in minutes.
+std::optional<double> parse_duration_among_settings(std::string_view text) {
+  std::vector<std::string> items = split_cell(text, {", ", ";", "@", " at "});
+  std::erase_if(items, [](const std::string& item) {
+    const auto number = parse_spec_number(item);
+    return number && is_physical_unit(number->unit) && !minutes_per_unit(number->unit);
+  });
+  return items.size() == 1 ? parse_worded_duration(items.front()) : std::nullopt;
 }
 
 }  // namespace
@@ -245,32 +257,67 @@ std::string FlowSheet::suggest_column(std::size_t index) const {
   return kind_ == SheetKind::kRoutes ? "Instructions" : "COLUMN";
 }
 
+/// Returns a heading as it can be typed between single quotes in --column.
+std::string FlowSheet::option_heading(std::size_t index) const {
+  constexpr std::size_t kMaxBytes = 400;
+  std::string heading = single_line(header().text(index));
+  std::erase(heading, '\'');
+  return heading.size() > kMaxBytes ? table::excerpt(heading) : heading;
+}
+
 void FlowSheet::report_unknown_column(std::size_t index, table::ColumnUsage& usage) {
-  const std::string heading = table::excerpt(table_.columns()[index].heading);
+  const std::string heading = option_heading(index);
   const std::string meaning = suggest_column(index);
+  const bool can_show = kind_ == SheetKind::kRoutes && !settings_->is_release4_plant;
   const std::string advice =
       heading.empty()
           ? "give it a heading"
           : fmt::format(
-                "use it with --column '{0}.{1}={2}'{3}, or skip it with --column '{0}.Unused={2}'",
+                "use it with --column '{0}.{1}={2}'{3}, or {4} it with --column '{0}.{5}={2}'",
                 name_of(kind_), meaning, heading,
-                meaning == "LSL"
-                    ? " (or USL, Target or Sites)"
-                    : (meaning == "Instructions" ? " (or Title, Module, Time or Parameter)" : ""));
+                meaning == "LSL" ? " (or USL, Target or Sites)" : "",
+                can_show ? "only show" : "skip", can_show ? "Instructions" : "Unused");
   const std::string place = table_.location(header().line, index);
-  if (table::is_one_of(meaning, {"Spec", "LSL", "USL"})) {
+  const bool has_limits = table::is_one_of(meaning, {"Spec", "LSL", "USL"});
+  // Ranges are often process settings. Beside other limits, they are more likely limits too.
+  if (has_limits && (!can_show || meaning != "Spec" || has(Column::kSpec))) {
     usage.ignore(index, "");
-    log_->error(fmt::format("{}: column '{}' seems to hold limits, but is not used; {}", place,
-                            heading, advice));
-  } else if (kind_ == SheetKind::kRoutes && !settings_->is_release4_plant) {
-    unknown_columns_.push_back(index);
-    usage.use(index, "shown to the operator");
-    log_->warn(
-        fmt::format("{}: column '{}' is not understood, so it is only shown to the operator; {}",
-                    place, heading, advice));
-  } else {
-    usage.warn(index, advice);
+    return log_->error(fmt::format("{}: column '{}' seems to hold limits, but is not used; {}",
+                                   place, heading, advice));
   }
+  if (!can_show) return usage.warn(index, advice);
+  unknown_columns_.push_back(index);
+  usage.use(index, "shown to the operator");
+  if (has_limits) {
+    log_->warn(
+        fmt::format("{}: column '{}' has ranges or limits, which are not checked; if they apply to "
+                    "a measurement, {}",
+                    place, heading, advice));
+  } else if (heading.empty()) {
+    log_->warn(place + ": the column is only shown to the operator; give it a heading");
+  }
+}
+
+void FlowSheet::report_shown_columns() const {
+  constexpr std::size_t kMaxListed = 30;
+  std::vector<std::string> headings;
+  std::string option;
+  for (const std::size_t index : unknown_columns_) {
+    const std::string heading = option_heading(index);
+    if (heading.empty()) continue;
+    headings.push_back("'" + heading + "'");
+    if (headings.size() > kMaxListed) continue;
+    option += (option.empty() ? "Instructions=" : ",Instructions=") + heading;
+  }
+  if (headings.empty()) return;
+  const bool is_one = headings.size() == 1;
+  log_->warn(fmt::format(
+      "{}:{}: {} {} {} not understood, so {} only shown to the operator; confirm this with "
+      "--column "
+      "'routes.{}', or replace Instructions with a meaning such as Op, Title, Module, Time, "
+      "Parameter, Spec or Unused",
+      name(), header().line, is_one ? "column" : "columns", format_some(headings, kMaxListed),
+      is_one ? "is" : "are", is_one ? "it is" : "they are", option));
 }
 
 /// Full rows above the header suggest that a row of data was taken for the header.
@@ -328,6 +375,7 @@ void FlowSheet::report_columns(const ColumnChoice& choice) {
     }
   }
   table::ReadReport report = usage.report(table_);
+  report_shown_columns();
   report_rows_above_header();
   report.lines.front() += fmt::format("; read as {}", name_of(kind_));
   if (choice.subheading_line != 0) {
@@ -379,7 +427,9 @@ std::string FlowSheet::heading_unit(Column column) const {
       table::is_one_of(compact(unit), {"max", "lower", "upper", "target", "nominal", "spec", "lsl",
                                        "usl", "minmax", "lslusl"}) ||
       (column == Column::kLsl && compact(header().text(found->second.front())) == "specmin");
-  return is_qualifier ? "" : unit;
+  const bool is_remark =
+      column == Column::kSpec && !settings_->is_release4_plant && !is_physical_unit(unit);
+  return is_qualifier || is_remark ? "" : unit;
 }
 
 std::string FlowSheet::time_unit(Column column) const {
@@ -404,6 +454,12 @@ std::string_view FlowSheet::cell_at(const table::Row& row, std::size_t index) co
 std::string_view FlowSheet::cell(const table::Row& row, Column column) const {
   const auto found = columns_.find(column);
   return found == columns_.end() ? std::string_view() : cell_at(row, found->second.front());
+}
+
+std::string_view FlowSheet::original(const table::Row& row, Column column) const {
+  if (cell(row, column).empty()) return {};
+  const table::InputCell& input = row.cells[columns_.at(column).front()];
+  return input.displayed.empty() ? input.text : input.displayed;
 }
 
 std::string_view FlowSheet::text(const table::Row& row, Column column) const {
@@ -502,6 +558,7 @@ Result<double> FlowSheet::parse_minutes(const table::Row& row, Column column) co
       log_->note_row(name(), row.line, "the time is a range, so forecasts use its upper end");
       return *longest;
     }
+    if (const auto total = parse_duration_among_settings(written)) return *total;
   }
   const auto mark = settings_->decimal_mark.value_or(table::DecimalMark::kPoint);
   const auto parsed = cell(row, column).empty() ? table::parse_quantity(written, mark)
@@ -531,12 +588,18 @@ std::optional<double> FlowSheet::minutes(const table::Row& row, Column column) c
                                   ? fmt::format("{} must be between 0 and 7 days, not '{}'",
                                                 name_of(column), table::excerpt(text(row, column)))
                                   : total.error().text;
-  if (column == Column::kTime) {
-    log_->warn(fmt::format("{}: the time is not used: {}", location(row, column), problem));
-  } else {
+  if (column != Column::kTime) {
     error(row, column, problem);
+    return std::nullopt;
   }
-  return std::nullopt;
+  const bool takes_default = !settings_->is_release4_plant && !cell(row, column).empty();
+  const Setting* const fallback =
+      takes_default ? find_setting(settings_->defaults, kind_, column) : nullptr;
+  log_->warn(fmt::format("{}: the time is not used: {}. Forecasts assume {}", location(row, column),
+                         problem,
+                         fallback != nullptr ? fallback->value + " (--default)"
+                                             : fmt::format("{:g} min", kDefaultMinutes)));
+  return fallback != nullptr ? minutes(table::Row{row.line, {}}, column) : std::nullopt;
 }
 
 std::string FlowSheet::location(const table::Row& row, Column column) const {
@@ -551,11 +614,20 @@ std::string FlowSheet::option_name(Column column) const {
 
 void FlowSheet::error(const table::Row& row, Column column, std::string_view text) const {
   log_->error(fmt::format("{}: {}", location(row, column), text));
-  if (!columns_.contains(column) || !inferred_.contains(columns_.at(column).front())) return;
+  offer_other_meaning(column);
+}
+
+void FlowSheet::offer_other_meaning(Column column) const {
+  if (!columns_.contains(column)) return;
+  const std::size_t index = columns_.at(column).front();
+  const bool is_optional =
+      kind_ == SheetKind::kRoutes && column != Column::kTool && column != Column::kInstructions;
+  if (is_mapped(column, index) || (!is_optional && !inferred_.contains(index))) return;
+  const bool can_show = kind_ == SheetKind::kRoutes;
   log_->error(fmt::format(
-      "{0}: '{1}' was inferred to be {2}; if that is wrong, add --column '{3}.{4}={1}'",
-      location(header(), column), table::excerpt(cell(header(), column)), name_of(column),
-      name_of(kind_), kind_ == SheetKind::kRoutes ? "Instructions" : "Unused"));
+      "{0}: to {1} column '{2}' instead of reading it as {3}, add --column '{4}.{5}={2}'",
+      location(header(), column), can_show ? "only show" : "skip", option_heading(index),
+      name_of(column), name_of(kind_), can_show ? "Instructions" : "Unused"));
 }
 
 bool is_blank_cell(std::string_view text) {

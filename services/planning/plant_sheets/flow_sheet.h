@@ -56,6 +56,8 @@ class FlowSheet {
   /// Returns the cell as written, or an empty string for a placeholder such as "-" or "n/a".
   std::string_view cell(const table::Row& row, Column column) const;
   std::string_view cell_at(const table::Row& row, std::size_t index) const;
+  /// Returns cell() as it was before any transliteration.
+  std::string_view original(const table::Row& row, Column column) const;
   /// Returns the cell, or the column's --default if it is empty.
   std::string_view text(const table::Row& row, Column column) const;
   /// Copies the cells of `above` into the ditto marks of `row`, and into its empty cells in the
@@ -79,7 +81,10 @@ class FlowSheet {
   std::string location(const table::Row& row, Column column) const;
   /// Returns the column as options name it: "routes.Tool".
   std::string option_name(Column column) const;
+  /// Logs an error in a cell, followed by offer_other_meaning().
   void error(const table::Row& row, Column column, std::string_view text) const;
+  /// Names the option that helps if the column's heading has been misunderstood.
+  void offer_other_meaning(Column column) const;
 
  private:
   void read_rows(std::int64_t subheading_line);
@@ -88,6 +93,8 @@ class FlowSheet {
   void report_rows_above_header() const;
   void report_columns(const ColumnChoice& choice);
   void report_unknown_column(std::size_t index, table::ColumnUsage& usage);
+  void report_shown_columns() const;
+  std::string option_heading(std::size_t index) const;
   std::string suggest_column(std::size_t index) const;
   Result<double> parse_minutes(const table::Row& row, Column column) const;
 

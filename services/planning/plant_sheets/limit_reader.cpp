@@ -3,8 +3,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <cstdlib>
+#include <utility>
 
 namespace cohort::services::sheets {
 namespace {
@@ -30,12 +32,30 @@ std::optional<std::string_view> unit_after_percent(std::string_view unit) {
   return word.starts_with("of") || word == "rel" ? std::string_view() : rest;
 }
 
+bool only_warns(const FlowSheet& sheet) {
+  return find_setting(sheet.settings().unclear, sheet.kind(), Column::kSpec) != nullptr;
+}
+
+/// Logs an error with `advice`, or a warning if --unclear lets the operator judge the cell.
+void report_unclear(const FlowSheet& sheet, const table::Row& row, Column column,
+                    const std::string& problem, std::string_view advice) {
+  if (only_warns(sheet)) {
+    return sheet.log().warn(
+        fmt::format("{}: {}. The operator sees the cell, and records pass or fail",
+                    sheet.location(row, column), problem));
+  }
+  sheet.error(row, column, problem + std::string(advice));
+  sheet.log().error(fmt::format(
+      "{}: to let the operator judge the cells that cannot be read, add --unclear {}=warn",
+      sheet.name(), sheet.option_name(Column::kSpec)));
+}
+
 class LimitReader {
  public:
   LimitReader(const FlowSheet& sheet, const table::Row& row, PlannedMeasurement& planned)
       : sheet_(sheet), row_(row), planned_(planned) {}
 
-  void read(Column column, const SpecPart& part) {
+  bool read(Column column, const SpecPart& part) {
     if (column != Column::kTarget) {
       const auto targets = read_spec_cell(sheet_, row_, Column::kTarget);
       for (const SpecPart& target : targets.value_or(std::vector<SpecPart>())) {
@@ -47,12 +67,23 @@ class LimitReader {
     set_limit(planned_.quantity.low, value(Column::kLsl, read_single(Column::kLsl)), Column::kLsl);
     set_limit(planned_.quantity.high, value(Column::kUsl, read_single(Column::kUsl)), Column::kUsl);
     apply_tolerance(Column::kTolerance, read_single(Column::kTolerance));
-    check();
+    if (!is_unclear_) check();
+    return !is_unclear_;
   }
 
  private:
+  /// Only a Spec cell that stands alone can become a pass/fail check.
+  void fail(Column column, const std::string& reason) {
+    using enum Column;
+    const auto is_empty = [this](Column other) { return sheet_.text(row_, other).empty(); };
+    if (!std::ranges::all_of(std::array{kLsl, kUsl, kTarget, kTolerance}, is_empty)) {
+      return sheet_.error(row_, column, reason);
+    }
+    if (!std::exchange(is_unclear_, true)) report_unclear(sheet_, row_, kSpec, reason, "");
+  }
+
   /// Reads a cell that may only have one number.
-  std::optional<SpecNumber> read_single(Column column) const {
+  std::optional<SpecNumber> read_single(Column column) {
     std::string_view text = sheet_.text(row_, column);
     if (text.empty()) return std::nullopt;
     for (const std::string_view sign : {"\u00b1", "+/-", "+-"}) {
@@ -60,8 +91,7 @@ class LimitReader {
     }
     auto number = parse_spec_number(text);
     if (number) return number;
-    sheet_.error(row_, column,
-                 fmt::format("'{}' is not a number; write one number with an optional unit, such "
+    fail(column, fmt::format("'{}' is not a number; write one number with an optional unit, such "
                              "as '21.5 nm'",
                              table::excerpt(text)));
     return std::nullopt;
@@ -94,8 +124,7 @@ class LimitReader {
     if (known.empty()) {
       known = unit;
     } else if (!unit.empty() && unit_key(unit) != unit_key(known)) {
-      sheet_.error(row_, column,
-                   fmt::format("the row has the units '{}' and '{}'; use one unit",
+      fail(column, fmt::format("the row has the units '{}' and '{}'; use one unit",
                                table::excerpt(known), table::excerpt(unit)));
     }
   }
@@ -103,8 +132,7 @@ class LimitReader {
   void set_limit(double& limit, std::optional<double> given, Column column) {
     if (!given) return;
     if (std::isfinite(limit) && std::abs(limit - *given) > 1e-9 * std::abs(limit)) {
-      sheet_.error(row_, column,
-                   fmt::format("the row gives one limit as both {:g} and {:g}; remove one of them",
+      fail(column, fmt::format("the row gives one limit as both {:g} and {:g}; remove one of them",
                                limit, *given));
     }
     limit = *given;
@@ -114,8 +142,7 @@ class LimitReader {
     const std::optional<double> given = tolerance ? parse(column, *tolerance) : std::nullopt;
     if (!tolerance || !given) return;
     if (!planned_.target) {
-      return sheet_.error(row_, column,
-                          fmt::format("a tolerance needs a target; add --column '{}=HEADING'",
+      return fail(column, fmt::format("a tolerance needs a target; add --column '{}=HEADING'",
                                       sheet_.option_name(Column::kTarget)));
     }
     const double target = *planned_.target;
@@ -135,9 +162,9 @@ class LimitReader {
 
   void apply_uneven(Column column, const SpecNumber& plus, const SpecNumber& minus) {
     if (plus.unit.contains('%') || minus.unit.contains('%')) {
-      return sheet_.error(row_, column,
-                          "an uneven tolerance cannot be a percentage; write the limits, such as "
-                          "'95 to 110'");
+      return fail(column,
+                  "an uneven tolerance cannot be a percentage; write the limits, such as "
+                  "'95 to 110'");
     }
     const auto above = value(column, plus);
     const auto below = value(column, minus);
@@ -164,8 +191,7 @@ class LimitReader {
         !part.tolerance->unit.starts_with('%') &&
         table::classify_number(part.target->digits).shape == table::NumberShape::kAmbiguousPoint &&
         parse(column, *part.tolerance) > std::abs(planned_.target.value_or(0))) {
-      return sheet_.error(row_, column,
-                          fmt::format("'{}' may have a decimal mark or a thousands separator; "
+      return fail(column, fmt::format("'{}' may have a decimal mark or a thousands separator; "
                                       "specify --decimal point or --decimal comma",
                                       part.target->digits));
     }
@@ -175,16 +201,14 @@ class LimitReader {
     set_limit(planned_.quantity.high, value(column, part.high), column);
   }
 
-  void check() const {
+  void check() {
     const Measurement& quantity = planned_.quantity;
     const Column column = sheet_.has(Column::kLsl) ? Column::kLsl : Column::kSpec;
     if (quantity.low > quantity.high) {
-      sheet_.error(row_, column,
-                   fmt::format("the lower limit {:g} is above the upper limit {:g}", quantity.low,
+      fail(column, fmt::format("the lower limit {:g} is above the upper limit {:g}", quantity.low,
                                quantity.high));
     } else if (planned_.target && !quantity.is_within(*planned_.target)) {
-      sheet_.error(row_, Column::kTarget,
-                   fmt::format("the target {:g} is outside the limits", *planned_.target));
+      fail(Column::kTarget, fmt::format("the target {:g} is outside the limits", *planned_.target));
     } else if (!quantity.low_limit() && !quantity.high_limit()) {
       sheet_.log().note_row(sheet_.name(), row_.line, "no limits, so any value is accepted");
     }
@@ -193,7 +217,30 @@ class LimitReader {
   const FlowSheet& sheet_;
   const table::Row& row_;
   PlannedMeasurement& planned_;
+  bool is_unclear_ = false;
 };
+
+/// Handles a cell that the grammar refuses for `reason`.
+std::optional<std::vector<SpecPart>> read_unclear_cell(const FlowSheet& sheet,
+                                                       const table::Row& row, Column column,
+                                                       const std::string& reason) {
+  const std::string_view cell = sheet.text(row, column);
+  const std::string problem = fmt::format("cannot read '{}': {}", table::excerpt(cell), reason);
+  if (sheet.settings().is_release4_plant) {
+    if (auto parts = parse_release4_spec(cell)) {
+      sheet.log().warn(
+          fmt::format("{}: {}. The plant has no edition, so the cell is read as in release 0.4; "
+                      "check it in the list of limits",
+                      sheet.location(row, column), problem));
+      return std::move(*parts);
+    }
+  }
+  report_unclear(sheet, row, column, problem,
+                 "; write limits like '< 5 nA', '> 300 nm', '90 to 110 nm' or '100 +/- 10 nm', "
+                 "with the name in the column Parameter and other text in the instructions");
+  if (!only_warns(sheet)) return std::nullopt;
+  return std::vector{SpecPart{single_line(cell)}};
+}
 
 }  // namespace
 
@@ -201,24 +248,16 @@ std::optional<std::vector<SpecPart>> read_spec_cell(const FlowSheet& sheet, cons
                                                     Column column) {
   const std::string_view cell = sheet.text(row, column);
   const std::string_view parameter = sheet.text(row, Column::kParameter);
-  const auto fail = [&](const std::string& reason) {
-    sheet.error(row, column,
-                fmt::format("cannot read '{}': {}; write limits like '< 5 nA', '> 300 nm', '90 to "
-                            "110 nm' or '100 +/- 10 nm', or write 'pass/fail'. Put the name in the "
-                            "column Parameter, and other text in the instructions",
-                            table::excerpt(cell), reason));
-    return std::nullopt;
-  };
   auto parts = parse_spec(cell, fmt::format("{} {} {}", parameter, sheet.text(row, Column::kUnit),
                                             sheet.heading_unit(column)));
-  if (!parts) return fail(parts.error().text);
+  if (!parts) return read_unclear_cell(sheet, row, column, parts.error().text);
   for (const SpecPart& part : *parts) {
     const std::string word = table::excerpt(part.unknown_word);
     if (word.empty()) continue;
-    // The words before a limit can only be its name if no other cell names it.
-    if (parts->size() == 1 && !parameter.empty() &&
+    // If another cell names the quantity, the word may as well be a negation.
+    if (parts->size() == 1 && !parameter.empty() && !only_warns(sheet) &&
         compact(part.name).contains(part.unknown_word)) {
-      return fail(fmt::format("'{}' is not understood", word));
+      return read_unclear_cell(sheet, row, column, fmt::format("'{}' is not understood", word));
     }
     sheet.log().warn(fmt::format(
         "{}: '{}' is read as {}, assuming that '{}' is only a name or unit; to confirm this, "
@@ -229,11 +268,11 @@ std::optional<std::vector<SpecPart>> read_spec_cell(const FlowSheet& sheet, cons
   return std::move(*parts);
 }
 
-void read_limits(const FlowSheet& sheet, const table::Row& row, Column column, const SpecPart& part,
+bool read_limits(const FlowSheet& sheet, const table::Row& row, Column column, const SpecPart& part,
                  PlannedMeasurement& planned) {
   planned.quantity.low = -Measurement::kNoLimit;
   planned.quantity.high = Measurement::kNoLimit;
-  LimitReader(sheet, row, planned).read(column, part);
+  return LimitReader(sheet, row, planned).read(column, part);
 }
 
 std::string describe_limits(const PlannedMeasurement& planned) {

@@ -97,6 +97,13 @@ void read_sample(const FlowSheet& sheet, const table::Row& row, std::string_view
   }
 }
 
+/// Adds a cell to the instructions.
+void show_cell(std::string_view label, std::string_view cell, FlowStep& step) {
+  std::string& instructions = step.spec.instructions;
+  const std::string line = fmt::format("{}: {}", label, single_line(cell));
+  instructions += (instructions.empty() ? "" : "\n") + line;
+}
+
 /// Adds one measurement. `part` comes from the cell in `column`, and is empty if there is none.
 void add_quantity(const FlowSheet& sheet, const table::Row& row, std::string_view name,
                   Column column, const SpecPart& part, FlowStep& step) {
@@ -127,16 +134,22 @@ void add_quantity(const FlowSheet& sheet, const table::Row& row, std::string_vie
   }
   const bool is_visual =
       !asks_only_for_value(part.name) && (!part.name.empty() || compact(name).contains("visual"));
-  if (is_verdict(quantity.unit) || is_verdict(sheet.cell(row, kSpec)) ||
-      is_verdict(sheet.cell(row, kTarget)) || (is_visual && !has_limits)) {
-    quantity = {quantity.name, std::string(stations::kPassFailUnit), stations::kPass,
-                stations::kPass};
-    if (has_limits) sheet.error(row, kUnit, "a pass/fail check cannot have numeric limits");
-    sheet.log().note_row(sheet.name(), row.line, "the result is pass or fail");
-  } else {
-    read_limits(sheet, row, column, part, planned);
-  }
   const std::string_view cell = sheet.text(row, column);
+  const bool is_check = is_verdict(quantity.unit) || is_verdict(sheet.cell(row, kSpec)) ||
+                        is_verdict(sheet.cell(row, kTarget)) || (is_visual && !has_limits);
+  if (is_check && has_limits)
+    sheet.error(row, kUnit, "a pass/fail check cannot have numeric limits");
+  if (is_check || !read_limits(sheet, row, column, part, planned)) {
+    if (!is_check && !step.spec.instructions.ends_with(single_line(cell)))
+      show_cell("Spec", cell, step);
+    if (!heading.unit.empty() && !is_verdict(heading.unit) && name != cell &&
+        !sheet.settings().is_release4_plant) {
+      show_cell("Measure", name, step);
+    }
+    planned = {
+        {quantity.name, std::string(stations::kPassFailUnit), stations::kPass, stations::kPass}};
+    sheet.log().note_row(sheet.name(), row.line, "the result is pass or fail");
+  }
   sheet.log().add_limit(
       fmt::format("{}: {}{}: {}{}", sheet.location(row, cell.empty() ? kParameter : column),
                   step.op.empty() ? "" : fmt::format("op {}, ", step.op), quantity.name,
@@ -242,12 +255,18 @@ void add_measurement(const FlowSheet& sheet, const table::Row& row, FlowStep& st
   if (!read) return;
   std::vector<SpecPart>& parts = *read;
   if (names.size() != parts.size()) join_bounds(parts);
-  // The operator needs whatever the cell says besides names and limits.
-  if (std::ranges::any_of(parts, [](const SpecPart& part) {
-        return !part.condition.empty() || (!part.has_numbers() && !is_verdict(part.name));
+  // The operator needs whatever the cells say besides the measurements' names and limits.
+  const bool shows_names = !sheet.settings().is_release4_plant && !parameter.empty();
+  if (shows_names && parts.size() > 1 && names.size() != parts.size() &&
+      !parts.front().name.empty()) {
+    show_cell("Measure", parameter, step);
+  }
+  if (std::ranges::any_of(parts, [&](const SpecPart& part) {
+        const bool has_other_name = shows_names && !compact(parameter).contains(compact(part.name));
+        return !part.condition.empty() ||
+               ((has_other_name || !part.has_numbers()) && !is_verdict(part.name));
       })) {
-    std::string& instructions = step.spec.instructions;
-    instructions += fmt::format("{}Spec: {}", instructions.empty() ? "" : "\n", single_line(cell));
+    show_cell("Spec", cell, step);
   }
   if (parts.empty()) parts.emplace_back();
   if (parts.size() == 1 && !parameter.empty()) names = {std::string(parameter)};

@@ -82,9 +82,8 @@ class RouteReader {
         continue;
       }
       if (routes_[route_].steps.size() == limits::kStepsPerRoute) {
-        return sheet_.error(
-            row, Column::kOp,
-            fmt::format("a route can have at most {} steps", limits::kStepsPerRoute));
+        return log_.error(fmt::format("{}: a route can have at most {} steps",
+                                      sheet_.location(row, Column::kOp), limits::kStepsPerRoute));
       }
       sheet_.fill_down(row, step_row_);
       add_step(row);
@@ -259,6 +258,11 @@ class RouteReader {
   bool continues_step(const table::Row& row) const {
     using enum Column;
     if (step_row_.cells.empty()) return false;
+    if (!sheet_.has(kOp) && !sheet_.has(kTitle) && !sheet_.settings().is_release4_plant) {
+      // The first column may have the labels or titles, and a dash says that a step has no tool.
+      const bool has_own_name = !sheet_.is_used(0) && !row.text(0).empty();
+      if (has_own_name || !has_empty_tool_cell(row)) return false;
+    }
     for (const Column column : {kOp, kSequence, kTool, kRecipe, kTitle, kTime, kMask,
                                 kMaxWaitBefore, kMaxWaitSince, kMaxWaitAfter}) {
       const std::string_view text = sheet_.cell(row, column);
@@ -271,6 +275,13 @@ class RouteReader {
     return sheet_.cell(row, kTool).empty() ||
            sheet_.cell(row, kParameter) != sheet_.cell(step_row_, kParameter) ||
            sheet_.cell(row, kMaterial) != sheet_.cell(step_row_, kMaterial);
+  }
+
+  std::string add_name(NameTable& names, const table::Row& row, Column column) {
+    const std::size_t errors = log_.errors().size();
+    std::string name = names.add(sheet_.text(row, column), sheet_.location(row, column), log_);
+    if (log_.errors().size() > errors) sheet_.offer_other_meaning(column);
+    return name;
   }
 
   std::string read_label(const table::Row& row, FlowRoute& route, const std::string& scope) {
@@ -286,7 +297,7 @@ class RouteReader {
                             sheet_.location(row, Column::kOp), label));
       return label;
     }
-    std::string label = names_.ops.add(text, sheet_.location(row, Column::kOp), log_);
+    std::string label = add_name(names_.ops, row, Column::kOp);
     const auto same =
         std::ranges::find(route.steps.rbegin(), route.steps.rend(), label, &FlowStep::op);
     const bool is_taken = same != route.steps.rend();
@@ -346,8 +357,8 @@ class RouteReader {
           "the operation has no tool; enter one, or add --fill-down routes.Tool for merged "
           "cells or --default routes.Tool=NAME");
     }
-    if (const std::string_view recipe = sheet_.text(row, Column::kRecipe); !recipe.empty()) {
-      step.recipe = names_.recipes.add(recipe, step.location, log_);
+    if (!sheet_.text(row, Column::kRecipe).empty()) {
+      step.recipe = add_name(names_.recipes, row, Column::kRecipe);
     } else {
       log_.note_row(sheet_.name(), row.line, "no recipe, so it is named TOOL.OPERATION");
     }
@@ -367,6 +378,7 @@ class RouteReader {
                                                                           : Column::kMaxWaitBefore);
     step.spec.mask = single_line(sheet_.text(row, Column::kMask));
     step.spec.instructions = sheet_.text(row, Column::kTitle);
+    add_tool_text(row, step);
     add_recipe_text(row, step);
     add_details(row, step);
     route.steps.push_back(std::move(step));
@@ -374,14 +386,16 @@ class RouteReader {
 
   /// A recipe cell such as "1000 °C, 45 min, dry O2" says more than its name can keep.
   void add_recipe_text(const table::Row& row, FlowStep& step) const {
-    if (sheet_.cell(row, Column::kRecipe).empty()) return;
-    const table::InputCell& cell = row.cells[sheet_.indexes(Column::kRecipe).front()];
-    const std::string& text = cell.displayed.empty() ? cell.text : cell.displayed;
-    const auto is_kept = [](char from, char to) { return from == to || from == ' '; };
-    const bool says_more = sheet_.settings().is_release4_plant
-                               ? text.contains(", ")
-                               : !std::ranges::equal(text, step.recipe, is_kept);
-    if (says_more) add_line(text, step.spec.instructions);
+    const std::string text(sheet_.original(row, Column::kRecipe));
+    const bool says_more =
+        sheet_.settings().is_release4_plant ? text.contains(", ") : !keeps_text(step.recipe, text);
+    if (says_more && !text.empty()) add_line(text, step.spec.instructions);
+  }
+
+  /// So does a tool cell such as "Oven, 240 °C peak".
+  void add_tool_text(const table::Row& row, FlowStep& step) const {
+    if (sheet_.settings().is_release4_plant || !tools_.says_more_than_names(sheet_, row)) return;
+    add_line("Tool: " + single_line(sheet_.original(row, Column::kTool)), step.spec.instructions);
   }
 
   static void add_line(const std::string& line, std::string& instructions) {
@@ -425,12 +439,11 @@ class RouteReader {
       // A cell such as "950" means nothing without its heading.
       const std::string heading = single_line(sheet_.header().text(index));
       const bool is_prose = heading.empty() || is_prose_heading(heading);
-      if (!is_prose && !table::is_digit(text.back()) && looks_like_limits(text)) {
-        log_.note_row(
-            sheet_.name(), row.line,
-            fmt::format(
-                "'{0}' is shown, but not checked; to check it, add --column 'routes.Spec={0}'",
-                table::excerpt(heading)));
+      if (!heading.empty() && !table::is_digit(text.back()) && looks_like_limits(text)) {
+        log_.note_row(sheet_.name(), row.line,
+                      fmt::format("the ranges or limits in '{0}' are shown, but not checked; to "
+                                  "check them, add --column 'routes.Spec={0}'",
+                                  table::excerpt(heading)));
       }
       const std::string unit = sheet_.unit_below_heading(index);
       add_line(is_prose ? text : fmt::format("{}: {}", heading, with_unit(text, unit)),

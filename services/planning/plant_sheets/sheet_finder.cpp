@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "sensors/table/limits.h"
 #include "services/planning/plant_sheets/names.h"
 #include "services/planning/plant_sheets/spec_words.h"
 
@@ -153,11 +154,13 @@ Result<OpenedSheet> open_as(const SheetSource& source, SheetKind kind, std::size
     return choice.columns.size() >= min_columns + (ignores_inferred ? choice.inferred.size() : 0) &&
            (!needs_required || missing_columns(choice.columns, kind, settings).empty());
   };
-  auto input = table::Table::open(source.file, {.sheet = source.worksheet,
-                                                .decimal_mark = settings.decimal_mark,
-                                                .is_header = is_header,
-                                                .is_unit_row = is_row_of_units,
-                                                .max_scanned_rows = FlowSheet::kMaxRows + 1});
+  auto input = table::Table::open(
+      source.file, {.sheet = source.worksheet,
+                    .decimal_mark = settings.decimal_mark,
+                    .is_header = is_header,
+                    .is_unit_row = is_row_of_units,
+                    .max_scanned_rows = FlowSheet::kMaxRows + 1,
+                    .max_scanned_bytes = FlowSheet::kMaxTextBytes + table::kMaxRowBytes});
   if (!input) return std::unexpected(input.error());
   // Section titles have a single cell, and say nothing about the columns.
   std::vector<table::Row> sample;
@@ -211,6 +214,11 @@ void explain_missing_header(const SheetSource& source, SheetKind kind, const Set
                     "skip the sheet with --sheet 'unused={4}'. The headings are {5}",
                     input->name(), input->layout().header.line, name_of(column), name_of(kind),
                     source.title, format_some(headings, 30)));
+  }
+  if (kind == SheetKind::kRoutes && columns.size() < 2) {
+    log.error(
+        "one option can name several columns: --column "
+        "'routes.Tool=HEADING,Op=HEADING,Title=HEADING,Time=HEADING'");
   }
 }
 

@@ -24,6 +24,7 @@ struct SheetOptions {
   std::vector<std::string> units = {};      ///< --unit KIND.COLUMN=UNIT
   std::vector<std::string> defaults = {};   ///< --default KIND.COLUMN=VALUE
   std::vector<std::string> fill_down = {};  ///< --fill-down KIND.COLUMN
+  std::vector<std::string> unclear = {};    ///< --unclear KIND.COLUMN=READING
   std::optional<table::DecimalMark> decimal_mark = {};
   /// Set by the converter: the name that a route without a Route column had in the last conversion.
   std::string previous_route = {};

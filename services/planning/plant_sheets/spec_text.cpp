@@ -366,6 +366,12 @@ class WordChecker {
     const std::size_t exponent = last->digits.find_first_of("eE");
     const bool is_large = exponent != std::string::npos && last->digits[exponent + 1] != '-';
     const bool is_zero = first->digits.find_first_of("123456789") == std::string::npos;
+    // In "100 to 1e3", a shared exponent would reverse the range.
+    const auto low = table::parse_quantity(first->digits, table::DecimalMark::kPoint);
+    const auto high =
+        table::parse_quantity(last->digits.substr(0, exponent), table::DecimalMark::kPoint);
+    if (part_.low && low && high && !first->digits.contains(',') && low->value >= high->value)
+      return;
     if ((is_large || last->power != 0) && !is_zero) {
       problem_ = "the exponent may apply to one number or to both, so give each its own";
     }
@@ -485,16 +491,9 @@ Result<std::vector<SpecPart>> parse_line(std::string_view line, std::string_view
   return std::vector{std::move(*whole)};
 }
 
-}  // namespace
-
-Result<std::vector<SpecPart>> parse_spec(std::string_view cell, std::string_view row_words) {
-  std::vector<SpecPart> parts;
-  for (const std::string& line : split_cell(cell, {";", "\uff1b", "\n"})) {
-    auto items = parse_line(line, row_words);
-    if (!items) return items;
-    parts.insert(parts.end(), items->begin(), items->end());
-  }
-  // A line without numbers may be the wrapped half of a limit, as in "not" above "more than 5".
+/// Refuses a line without numbers that may be the wrapped half of a limit, as in "not" above "more
+/// than 5".
+Result<std::vector<SpecPart>> check_wrapped_lines(std::vector<SpecPart> parts) {
   for (std::size_t i = 0; i < parts.size(); ++i) {
     const std::string& text = parts[i].name;
     if (parts[i].has_numbers() || forbids_defect(text) || is_verdict(text)) continue;
@@ -507,6 +506,40 @@ Result<std::vector<SpecPart>> parse_spec(std::string_view cell, std::string_view
     }
   }
   return parts;
+}
+
+/// Returns true if the numbers follow a word such as "at", so that they state a condition.
+bool is_condition(const SpecPart& part) {
+  const std::vector<std::string> words = words_of(part.name);
+  return !words.empty() && table::is_one_of(words.back(), {"at", "for", "under", "with", "per"});
+}
+
+}  // namespace
+
+Result<std::vector<SpecPart>> parse_spec(std::string_view cell, std::string_view row_words) {
+  std::vector<SpecPart> parts;
+  for (const std::string& line : split_cell(cell, {";", "\uff1b", "\n"})) {
+    auto items = parse_line(line, row_words);
+    if (!items) return items;
+    parts.insert(parts.end(), items->begin(), items->end());
+  }
+  return check_wrapped_lines(std::move(parts));
+}
+
+Result<std::vector<SpecPart>> parse_release4_spec(std::string_view cell) {
+  std::vector<SpecPart> parts;
+  for (const std::string& line : split_cell(cell, {";", "\n"})) {
+    const SpecPart first = find_limits(normalize_signs(line.substr(0, kMaxSpecLineBytes)));
+    const bool forbids = std::ranges::any_of(
+        words_of(line), [](const std::string& word) { return word == "no" || word == "free"; });
+    auto items = parse_spec(line, /*row_words=*/line);
+    if (!first.has_numbers() || is_condition(first) || (!items && forbids)) {
+      items = std::vector{SpecPart{line}};
+    }
+    if (!items) return items;
+    parts.insert(parts.end(), items->begin(), items->end());
+  }
+  return check_wrapped_lines(std::move(parts));
 }
 
 std::optional<SpecNumber> parse_spec_number(std::string_view cell) {
@@ -525,12 +558,21 @@ bool looks_like_limits(std::string_view cell) {
   return std::ranges::any_of(split_cell(cell, {";", "\n"}), [](const std::string& line) {
     const std::string text = normalize_signs(line);
     const SpecPart part = find_limits(text);
-    const std::vector<std::string> words = words_of(part.name);
-    const bool is_setting =
-        !words.empty() && table::is_one_of(words.back(), {"at", "for", "under", "with", "per"});
     const bool is_date = part.condition.starts_with('-');
-    return part.has_limits() && !is_setting && !is_date && !forbids_defect(text);
+    return part.has_limits() && !is_condition(part) && !is_date && !forbids_defect(text);
   });
+}
+
+bool has_setting(std::string_view cell) {
+  for (std::string rest = normalize_signs(cell.substr(0, kMaxSpecLineBytes)); !rest.empty();) {
+    const SpecPart part = find_limits(rest);
+    if (is_condition(part) || part.name.ends_with('@')) return false;
+    for (const auto& number : {part.target, part.low, part.high, part.tolerance}) {
+      if (number && is_physical_unit(number->unit)) return true;
+    }
+    rest = part.condition;
+  }
+  return false;
 }
 
 bool is_verdict(std::string_view text) {

@@ -39,12 +39,18 @@ struct SpecPart {
 /// Errors: kInvalidArgument, with the reason but not the cell's text.
 Result<std::vector<SpecPart>> parse_spec(std::string_view cell, std::string_view row_words);
 
+/// Parses a cell that parse_spec() refuses, as release 0.4 did: any word that does not qualify a
+/// limit is a name, unit or remark, and a line such as "Per SOP-123" is a criterion.
+Result<std::vector<SpecPart>> parse_release4_spec(std::string_view cell);
+
 /// Parses a cell that has one number and an optional unit, such as "5x10^15 cm-2".
 std::optional<SpecNumber> parse_spec_number(std::string_view cell);
 
 /// Returns true if the cell has a tolerance, a range or a bound, whether or not the words around it
 /// are understood.
 bool looks_like_limits(std::string_view cell);
+/// Returns true if the text has a number with a unit, other than a condition such as "at 5 V".
+bool has_setting(std::string_view cell);
 /// Returns true for a text such as "pass/fail" or "OK".
 bool is_verdict(std::string_view text);
 /// Returns true for a text such as "record" or "info only", which asks for a value without limits.

@@ -15,11 +15,12 @@ struct ListOption {
   std::string_view name;
   std::vector<std::string> SheetOptions::* values;
 };
-constexpr std::array<ListOption, 5> kListOptions{{{"--sheet", &SheetOptions::sheets},
+constexpr std::array<ListOption, 6> kListOptions{{{"--sheet", &SheetOptions::sheets},
                                                   {"--column", &SheetOptions::columns},
                                                   {"--unit", &SheetOptions::units},
                                                   {"--default", &SheetOptions::defaults},
-                                                  {"--fill-down", &SheetOptions::fill_down}}};
+                                                  {"--fill-down", &SheetOptions::fill_down},
+                                                  {"--unclear", &SheetOptions::unclear}}};
 
 std::vector<std::string> split_shell_words(std::string_view text) {
   std::vector<std::string> words(1);

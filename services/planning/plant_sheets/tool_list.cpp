@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "stations/model/check.h"
 #include "stations/model/limits.h"
 #include "stations/model/similar_names.h"
@@ -23,10 +25,41 @@ std::vector<std::string> split_alternatives(std::string_view cell) {
                               start != std::string::npos && start + 3 < at && text[start] == ' ';
     if (is_in_brackets || is_in_number) text[at] = ' ';
   }
-  return split_cell(text, {",", ";", "/", "|", "\n", " or ", " OR ", "\u3001", "\uff0c"});
+  std::vector<std::string> parts =
+      split_cell(text, {",", ";", "/", "|", "\n", " or ", " OR ", "\u3001", "\uff0c"});
+  // Messages must quote the parts as the cell has them.
+  std::size_t end = 0;
+  for (std::string& part : parts) {
+    end = text.find(part, end) + part.size();
+    part = cell.substr(end - part.size(), part.size());
+  }
+  return parts;
+}
+
+/// Returns true for names such as "WB 1" and "WB 2", or "Tube A" and "Tube B".
+bool are_numbered_alike(const std::vector<std::string>& names) {
+  std::set<std::string> stems;
+  for (const std::string& name : names) {
+    const std::vector<std::string> words = words_of(name);
+    const bool ends_in_letter = !words.empty() && words.back().size() == 1;
+    std::string stem = compact(name);
+    if (stem.empty() || (!ends_in_letter && !table::is_digit(stem.back()))) return false;
+    stem.resize(ends_in_letter ? stem.size() - 1 : stem.find_last_not_of("0123456789") + 1);
+    stems.insert(std::move(stem));
+  }
+  return stems.size() == 1;
+}
+
+const Setting* find_list_reading(const Settings& settings) {
+  return find_setting(settings.unclear, SheetKind::kRoutes, Column::kTool);
 }
 
 }  // namespace
+
+bool keeps_text(std::string_view name, std::string_view text) {
+  return std::ranges::equal(text, name,
+                            [](char from, char to) { return from == to || from == ' '; });
+}
 
 void ToolList::read(const FlowSheet& sheet) {
   sheet_title_ = sheet.title();
@@ -103,6 +136,10 @@ const ToolSet* ToolList::find(std::string_view text) const {
   return group == by_group_.end() ? nullptr : &group->second;
 }
 
+bool ToolList::is_listed(std::string_view text) const {
+  return !sheet_title_.empty() && find(text) != nullptr;
+}
+
 ToolSet ToolList::add(const std::string& name) {
   tools_.push_back({name, name});
   return by_tool_[spelling_key(name)] = {name};
@@ -113,14 +150,60 @@ ToolSet ToolList::placeholder() {
   return known != nullptr ? *known : add("Manual");
 }
 
-ToolSet ToolList::resolve(const FlowSheet& sheet, const table::Row& row) {
+/// Authors also use commas, slashes and "or" in sequences and descriptions, so a cell is a list of
+/// alternatives only with further evidence.
+std::vector<std::string> ToolList::list_names(const Settings& settings,
+                                              std::string_view cell) const {
+  if (is_listed(cell)) return {std::string(cell)};
+  std::vector<std::string> parts = split_alternatives(cell);
+  const Setting* const reading = find_list_reading(settings);
+  const bool is_list = reading != nullptr ? reading->value == "alternatives"
+                                          : settings.is_release4_plant || are_numbered_alike(parts);
+  if (is_list || parts.size() < 2 ||
+      std::ranges::all_of(parts, [this](const std::string& part) { return is_listed(part); }))
+    return parts;
+  return {std::string(cell)};
+}
+
+void ToolList::report_list(const FlowSheet& sheet, const table::Row& row, const ToolSet& tools,
+                           bool is_split) const {
   const std::string_view text = sheet.text(row, Column::kTool);
-  if (const ToolSet* const whole = find(text); whole != nullptr && !sheet_title_.empty()) {
-    return *whole;
+  const std::string_view original = sheet.original(row, Column::kTool);
+  const std::string quoted = table::excerpt(original.empty() ? text : original);
+  const bool is_settled = find_list_reading(sheet.settings()) != nullptr;
+  if (!is_split) {
+    if (is_settled || split_alternatives(text).size() < 2 || is_listed(text)) return;
+    return sheet.log().warn_row(
+        sheet.name(), row.line,
+        fmt::format("'{}' is read as one tool; confirm this with --unclear routes.Tool=one, or use "
+                    "--unclear routes.Tool=alternatives",
+                    quoted));
   }
+  const std::vector<std::string> names(tools.begin(), tools.end());
+  sheet.log().note_row(sheet.name(), row.line, "alternative tools: " + format_some(names));
+  if (is_settled || !sheet_title_.empty() || std::ranges::count(words_of(text), "or") > 0 ||
+      sheet.settings().is_release4_plant)
+    return;
+  sheet.log().warn_row(sheet.name(), row.line,
+                       fmt::format("'{}' is read as alternative tools; confirm this with --unclear "
+                                   "routes.Tool=alternatives, or use --unclear routes.Tool=one",
+                                   quoted));
+}
+
+bool ToolList::says_more_than_names(const FlowSheet& sheet, const table::Row& row) const {
+  const std::string_view text = sheet.cell(row, Column::kTool);
+  const std::vector<std::string> parts = list_names(sheet.settings(), text);
+  return text != sheet.original(row, Column::kTool) || (parts.size() > 1 && sheet_title_.empty()) ||
+         std::ranges::any_of(parts, [](const std::string& part) {
+           return !keeps_text(to_valid_name(part, NameStyle::kTool), part);
+         });
+}
+
+ToolSet ToolList::resolve(const FlowSheet& sheet, const table::Row& row) {
   const std::string location = sheet.location(row, Column::kTool);
   ToolSet tools;
-  const std::vector<std::string> parts = split_alternatives(text);
+  const std::vector<std::string> parts =
+      list_names(sheet.settings(), sheet.text(row, Column::kTool));
   for (const std::string& part : parts) {
     if (const ToolSet* const known = find(part)) {
       tools.insert(known->begin(), known->end());
@@ -147,15 +230,7 @@ ToolSet ToolList::resolve(const FlowSheet& sheet, const table::Row& row) {
     }
   }
   if (parts.empty()) sheet.error(row, Column::kTool, "the cell has no tool name");
-  if (parts.size() > 1) {
-    const std::vector<std::string> names(tools.begin(), tools.end());
-    sheet.log().note_row(sheet.name(), row.line, "alternative tools: " + format_some(names));
-    if (text.contains(';') && sheet_title_.empty()) {
-      sheet.log().warn_row(
-          sheet.name(), row.line,
-          "';' is read as 'or'; if the tools run one after the other, give each its own row");
-    }
-  }
+  report_list(sheet, row, tools, parts.size() > 1);
   return tools;
 }
 

@@ -17,6 +17,8 @@ class ToolList {
   /// Returns the tools that a route's row names: a tool, a group, or a list of alternatives.
   /// Adds the tools that are new. Call it after all calls of read().
   ToolSet resolve(const FlowSheet& sheet, const table::Row& row);
+  /// Returns true if the row's cell says more than the names of its tools do.
+  bool says_more_than_names(const FlowSheet& sheet, const table::Row& row) const;
   /// Returns the station for the operations that need no tool, and adds it on first use.
   ToolSet placeholder();
 
@@ -24,6 +26,10 @@ class ToolList {
 
  private:
   void read_row(const FlowSheet& sheet, const table::Row& row);
+  std::vector<std::string> list_names(const Settings& settings, std::string_view cell) const;
+  void report_list(const FlowSheet& sheet, const table::Row& row, const ToolSet& tools,
+                   bool is_split) const;
+  bool is_listed(std::string_view text) const;
   ToolSet add(const std::string& name);
   const ToolSet* find(std::string_view text) const;
 
@@ -35,5 +41,8 @@ class ToolList {
   std::map<std::string, ToolSet> by_tool_;
   std::map<std::string, ToolSet> by_group_;
 };
+
+/// Returns true if `name` is `text`, with hyphens for its spaces.
+bool keeps_text(std::string_view name, std::string_view text);
 
 }  // namespace cohort::services::sheets

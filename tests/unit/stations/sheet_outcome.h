@@ -57,6 +57,12 @@ inline SheetOutcome convert_files(const SheetFiles& files, const SheetOptions& o
   return outcome;
 }
 
+/// Returns the plant file as release 0.4 would have started it.
+inline std::string without_edition(std::string text) {
+  const std::size_t edition = text.find("edition =");
+  return text.erase(edition, text.find('\n', edition) - edition);
+}
+
 }  // namespace cohort::test_sheets
 
 #define VERIFY_CONVERTED(outcome) QVERIFY2((outcome).is_ok, qPrintable((outcome).errors))

@@ -109,7 +109,7 @@ class PlantSheetsTest : public QObject {
     QCOMPARE(line.route().name, "MOS-cap");
     QCOMPARE(line.route().operations, (Texts{"10", "20", "30"}));
     QCOMPARE(line.spec(3).module, "GATE STACK");
-    QCOMPARE(line.spec(2).instructions, "Oxidize\nStep time: 120 minutes");
+    QCOMPARE(line.spec(2).instructions, "Oxidize\nTool: 4 inch tube\nStep time: 120 minutes");
     QCOMPARE(line.recipe(2).name, "T4-inch-tube.20");
     QCOMPARE(line.recipe(2).process_ms, 120 * 60'000);
     QCOMPARE(line.recipe(1).qualified_tools, Texts{});
@@ -147,7 +147,8 @@ class PlantSheetsTest : public QObject {
     QCOMPARE(line.route().operations, (Texts{"10", "20", "30"}));
     QCOMPARE(line.recipe(2).process_ms, 90 * 60'000);
     QCOMPARE(line.recipe(3).name, "Ofen-Sued.30");
-    QCOMPARE(line.spec(2).instructions, "Temperatur: 950\nKommentar: x\nStep time: 1,5 h");
+    QCOMPARE(line.spec(2).instructions,
+             "Tool: Ofen Süd\nTemperatur: 950\nKommentar: x\nStep time: 1,5 h");
     QVERIFY(line.route().queue_limits.at(0) == (stations::QueueLimit{1, 2, 30 * 60'000}));
     VERIFY_MENTIONS(line.warnings, "column 'Kommentar' is not understood");
   }
@@ -385,14 +386,15 @@ class PlantSheetsTest : public QObject {
     QCOMPARE(line.spec(1).measures.size(), 1U);
   }
 
-  void infers_columns_from_their_cells() {
+  void plant_without_an_edition_infers_columns_from_their_cells() {
     const SheetOutcome line =
         convert_files({{"flow.csv",
                         "Lfd,Was,Tool,Dauer,Wert,Soll\n"
-                        "1,Clean,WB,1 h 30 min,,\n2,Oxidize,TUBE,2 h,Tox,90-110 nm\n"}});
+                        "1,Clean,WB,1 h 30 min,,\n2,Oxidize,TUBE,2 h,Tox,90-110 nm\n"}},
+                      {}, without_edition(convert_files({{"flow.csv", "Tool\nWB\n"}}).text));
     VERIFY_CONVERTED(line);
     QCOMPARE(line.route().operations, (Texts{"1", "2"}));
-    QCOMPARE(line.spec(1).instructions, "Clean\nStep time: 1 h 30 min");
+    QCOMPARE(line.spec(1).instructions, "Clean");
     QCOMPARE(line.recipe(1).process_ms, 90 * 60'000);
     QVERIFY(line.spec(2).measures.at(0).quantity == (stations::Measurement{"Tox", "nm", 90, 110}));
   }

@@ -79,7 +79,7 @@ class RunCardsTest : public QObject {
     for (const stations::Station& station : line.model.stations) tools.push_back(station.name);
     std::ranges::sort(tools);
     QCOMPARE(tools, (Texts{"ASML-5500-100D", "Pec-1", "Pec-2", "guang-ke-ji"}));
-    QCOMPARE(line.spec(1).instructions, "曝光");
+    QCOMPARE(line.spec(1).instructions, "Tool: 光刻机\n曝光");
     QCOMPARE(line.spec(2).measures.at(0).quantity.name, "膜厚");
     VERIFY_MENTIONS(convert_files({{"routes.csv", "Step,Tool\n1,炉\n2,路\n"}}).errors,
                     "would both be spelled lu");
@@ -87,9 +87,111 @@ class RunCardsTest : public QObject {
 
   void brackets_do_not_separate_tools() {
     const SheetOutcome line =
-        convert_files({{"routes.csv", "Step,Tool\n1,\"Bench (SC-1, SC-2) / B\",-\n"}});
+        convert_files({{"routes.csv", "Step,Tool\n1,\"Bench (SC-1, SC-2) / B\",-\n"}},
+                      {.unclear = {"routes.Tool=alternatives"}});
     VERIFY_CONVERTED(line);
     QCOMPARE(line.model.stations.size(), 2U);
+    VERIFY_MENTIONS(line.notes, "tool 'Bench (SC-1, SC-2)' is not a valid name");
+  }
+
+  void description_of_a_tool_is_not_a_list() {
+    const SheetFiles files{
+        {"routes.csv",
+         "Op,Title,Tool,Minutes\n1,Mold,Hot or cold press,5\n2,Bake,\"Oven, 120 °C\",5\n"
+         "3,Rinse,WB 1 or WB 2,5\n4,Clean,SC-1/SC-2,5\n5,Dry,Spin dryer,5\n"}};
+    const SheetOutcome line = convert_files(files);
+    VERIFY_CONVERTED(line);
+    QCOMPARE(line.recipe(1).name, "Hot-or-cold-press.1");
+    QCOMPARE(line.model.stations.size(), 7U);
+    QCOMPARE(line.spec(2).instructions, "Bake\nTool: Oven, 120 °C\nStep time: 5 minutes");
+    QCOMPARE(line.spec(5).instructions, "Dry\nStep time: 5 minutes");
+    VERIFY_MENTIONS(line.warnings,
+                    "'Oven, 120 °C' is read as one tool; confirm this with --unclear");
+    VERIFY_MENTIONS(line.warnings, "'SC-1/SC-2' is read as alternative tools");
+    for (const auto& [reading, tools] :
+         {std::pair("routes.Tool=one", 5U), {"routes.Tool=alternatives", 9U}}) {
+      const SheetOutcome settled = convert_files(files, {.unclear = {reading}});
+      QCOMPARE(settled.warnings, QString());
+      QCOMPARE(settled.model.stations.size(), tools);
+      QCOMPARE(convert_files(files, {}, settled.text).text, settled.text);
+    }
+    VERIFY_MENTIONS(convert_files(files, {.unclear = {"routes.Tool=warn"}}).errors, "is invalid");
+  }
+
+  void listed_tools_are_alternatives() {
+    const SheetOutcome line = convert_files(
+        {{"routes.csv", "Op,Tool,Minutes\n1,Tube / RTP,5\n"}, {"tools.csv", "Tool\nTube\nRTP\n"}});
+    VERIFY_CONVERTED(line);
+    QCOMPARE(line.warnings, QString());
+    QCOMPARE(line.model.families.size(), 1U);
+  }
+
+  void unknown_columns_are_shown_until_one_option_names_them() {
+    const SheetFiles files{{"routes.csv",
+                            "Folge,Was,Tool,Dauer,\"Ofen, innen\",Soll\nOP10,Clean,WB,5 min,,\n"
+                            "OP20,Oxidize,TUBE,1-2 h,900-950 °C,Tox 90-110 nm\n"}};
+    const SheetOutcome shown = convert_files(files);
+    VERIFY_CONVERTED(shown);
+    QCOMPARE(shown.spec(1).instructions, "Folge: OP10\nWas: Clean\nDauer: 5 min");
+    QVERIFY(shown.spec(2).measures.empty());
+    VERIFY_MENTIONS(shown.warnings, "column 'Soll' has ranges or limits, which are not checked");
+    VERIFY_MENTIONS(shown.warnings, "--column 'routes.Instructions=Folge,Instructions=Was,");
+    const SheetOutcome line = convert_files(
+        files,
+        {.columns = {"routes.Op=Folge,Title=Was, Time=Dauer,Instructions=Ofen, innen,Spec=Soll"}});
+    VERIFY_CONVERTED(line);
+    QCOMPARE(line.warnings, QString());
+    QCOMPARE(line.route().operations, (Texts{"OP10", "OP20"}));
+    QCOMPARE(line.spec(2).instructions, "Oxidize\nOfen, innen: 900-950 °C\nStep time: 1-2 h");
+    QVERIFY(line.spec(2).measures.at(0).quantity == (stations::Measurement{"Tox", "nm", 90, 110}));
+    // A later option replaces only its own part of the recorded one.
+    const SheetOutcome later =
+        convert_files(files, {.columns = {"routes.Instructions=Soll"}}, line.text);
+    QCOMPARE(later.route().operations, line.route().operations);
+    QVERIFY(later.spec(2).measures.empty());
+  }
+
+  void settings_do_not_become_measurements() {
+    for (const char* column :
+         {"Parameter\n1,A,O2 50 sccm", "Parameter\n1,A,950 °C", "Key parameter\n1,A,Dose",
+          "Pressure range\n1,A,5-10 mTorr", "Max power\n1,A,300", "Quality check\n1,A,No haze"}) {
+      const SheetOutcome line = convert_files({{"routes.csv", std::string("Op,Tool,") + column}});
+      VERIFY_CONVERTED(line);
+      QVERIFY2(line.spec(1).measures.empty() && line.spec(1).instructions.contains(": "), column);
+    }
+    QCOMPARE(convert_files({{"routes.csv", "Op,Tool,Parameter,Max\n1,A,Leak at 5 V,2\n"}})
+                 .spec(1)
+                 .measures.at(0)
+                 .quantity.name,
+             "Leak at 5 V");
+  }
+
+  void row_without_a_label_or_tool_can_be_a_step() {
+    const SheetOutcome line = convert_files(
+        {{"routes.csv",
+          "Check,Tool,Spec (proposed)\nDepth,A,1-2 um\nWidth,,3-4 um\nHaze (edge),-,Clear\n"}});
+    VERIFY_CONVERTED(line);
+    QCOMPARE(line.route().steps.size(), 2U);
+    QCOMPARE(line.spec(1).measures.at(1).quantity.unit, "um");
+    QCOMPARE(line.spec(2).instructions, "Spec: Clear\nMeasure: Haze (edge)");
+  }
+
+  void stage_that_numbers_the_rows_is_their_label() {
+    const SheetOutcome line = convert_files({{"routes.csv", "Stage,Tool\n1,A\n2,B\n"}});
+    QCOMPARE(line.route().operations, (Texts{"1", "2"}));
+    QCOMPARE(line.spec(1).module, "");
+    QCOMPARE(convert_files({{"routes.csv", "Stage,Tool\n1,A\n1,B\n"}}).spec(2).module, "1");
+  }
+
+  void unclear_time_names_the_time_that_is_planned() {
+    const SheetFiles files{
+        {"routes.csv", "Op,Tool,Time\n1,A,\"10 min, 60 °C\"\n2,A,\"10 min, twice\"\n"}};
+    const SheetOutcome line = convert_files(files);
+    QCOMPARE(line.recipe(1).process_ms, 10 * 60'000);
+    VERIFY_MENTIONS(line.warnings, "s, min, h or d. Forecasts assume 60 min");
+    const SheetOutcome given = convert_files(files, {.defaults = {"routes.Time=20 min"}});
+    QCOMPARE(given.recipe(2).process_ms, 20 * 60'000);
+    QCOMPARE(given.spec(2).instructions, "Step time: 10 min, twice");
   }
 
   void last_steps_are_not_taken_for_a_footer() {
@@ -126,7 +228,7 @@ class RunCardsTest : public QObject {
                 .materials.empty());
     VERIFY_MENTIONS(convert_files({{"routes.csv", "Op,Tool,Material\n1,A,2 um\n"}}).warnings,
                     "'routes.Instructions=Material'");
-    VERIFY_MENTIONS(convert_files({{"routes.csv", "Op,Tool,Soll\n1,A,RT 1-5e3\n"}}).errors,
+    VERIFY_MENTIONS(convert_files({{"routes.csv", "Op,Tool,Soll\n1,A,RT 1-5e3\n"}}).warnings,
                     "'routes.Instructions=Soll'");
   }
 
@@ -155,12 +257,14 @@ class RunCardsTest : public QObject {
   }
 
   void plant_of_release4_stays_unchanged() {
-    std::string text = convert_files({{"routes.csv", "Step,Tool\n1,T1\n"}}).text;
-    const std::size_t edition = text.find("edition =");
-    text.erase(edition, text.find('\n', edition) - edition);
+    const std::string text =
+        without_edition(convert_files({{"routes.csv", "Step,Tool\n1,T1\n"}}).text);
     QCOMPARE(convert_files({{"routes.csv", "Step,Tool,Focus,Minutes\n1,Печь 1,2,60\n"}}, {}, text)
                  .changes,
              Texts{});
+    const SheetOutcome list = convert_files({{"routes.csv", "Step,Tool\n1,T1 / Oven\n"}}, {}, text);
+    QCOMPARE(list.model.stations.size(), 2U);
+    QCOMPARE(list.spec(1).instructions, "");
   }
 
   void tool_that_only_measures_is_metrology() {

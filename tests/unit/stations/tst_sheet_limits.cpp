@@ -15,10 +15,12 @@ namespace {
 using namespace cohort;
 using namespace cohort::test_sheets;
 
-SheetOutcome convert_spec(const std::string& cell, const std::string& parameter = "Value") {
+SheetOutcome convert_spec(const std::string& cell, const std::string& parameter = "Value",
+                          const SheetOptions& options = {}, const std::string& old_text = {}) {
   return convert_files(
       {{"flow.csv", fmt::format("Op,Title,Tool,Minutes,Parameter,Spec\n1,Etch,A,5,{},\"{}\"\n",
-                                parameter, cell)}});
+                                parameter, cell)}},
+      options, old_text);
 }
 
 QString describe_measurements(const stations::StepSpec& spec) {
@@ -212,6 +214,7 @@ class SheetLimitsTest : public QObject {
              {"Bow within 0 ± 50 nm", "-50 50 nm;"},
              {"> 18 MΩ·cm", "18 inf MΩ·cm;"},
              {"90-110 nm (target 100)", "90 110 nm;"},
+             {"100 to 1e3", "100 1000 ;"},
              {"0-5e15", "0 5e+15 ;"},
              {"Tox = 25 nm", "-inf inf nm;"},
              {"No SiO2 residue", "pass/fail;"},
@@ -236,6 +239,43 @@ class SheetLimitsTest : public QObject {
     const SheetOutcome confirmed = convert_spec("Rauheit < 5 nm", "Rauheit");
     VERIFY_CONVERTED(confirmed);
     QCOMPARE(confirmed.warnings, QString());
+  }
+
+  void one_option_lets_the_operator_judge_unclear_cells() {
+    VERIFY_MENTIONS(convert_spec("never above 5 nA").errors, "--unclear routes.Spec=warn");
+    const SheetOptions options{.unclear = {"routes.Spec=warn"}};
+    const SheetOutcome judged = convert_spec("never above 5 nA", "Leak", options);
+    QCOMPARE(describe_measurements(judged.spec(1)), "pass/fail;");
+    QVERIFY(judged.spec(1).instructions.contains("Spec: never above 5 nA"));
+    VERIFY_MENTIONS(judged.warnings, "2:F: cannot read 'never above 5 nA'");
+    for (const char* cell : {"2 um ± 100 nm", "< 15, > 60"}) {
+      VERIFY_MENTIONS(convert_spec(cell).errors, "--unclear routes.Spec=warn");
+      const SheetOutcome line = convert_spec(cell, "Depth", options);
+      QCOMPARE(describe_measurements(line.spec(1)), "pass/fail;");
+      QVERIFY(line.spec(1).instructions.contains(cell));
+    }
+    const SheetOutcome named = convert_spec("Runout < 5 um", "Dial gauge", options);
+    QCOMPARE(describe_measurements(named.spec(1)), "-inf 5 um;");
+    QVERIFY(named.spec(1).instructions.contains("Spec: Runout < 5 um"));
+    VERIFY_MENTIONS(named.warnings, "assuming that 'runout'");
+  }
+
+  void plant_without_an_edition_keeps_what_release4_read() {
+    const std::string old = without_edition(convert_spec("< 1").text);
+    for (const auto& [cell, right] : {std::pair("Per SOP-123", "pass/fail;"),
+                                      {"5 min", "-inf inf min;"},
+                                      {"Runout < 5 um (dial)", "-inf 5 um;"},
+                                      {"Holds for 30 s", "pass/fail;"},
+                                      {"1 to 2 nm; see WI-12", "1 2 nm;pass/fail;"}}) {
+      QVERIFY2(!convert_spec(cell).is_ok, cell);
+      const SheetOutcome line = convert_spec(cell, "Value", {}, old);
+      VERIFY_CONVERTED(line);
+      QCOMPARE(describe_measurements(line.spec(1)), right);
+      VERIFY_MENTIONS(line.warnings, "read as in release 0.4");
+    }
+    for (const char* wrong : {"not above 5 nA", "not\nmore than 5", "reject if > 5", "1-5e15"}) {
+      QVERIFY2(!convert_spec(wrong, "Value", {}, old).is_ok, wrong);
+    }
   }
 
   void ambiguous_numbers_are_refused() {
@@ -319,9 +359,7 @@ class SheetLimitsTest : public QObject {
     const auto row = [](Style style) {
       return measuring_row("<c/><c/>" + number_cell(0.456, style));
     };
-    std::string text = convert_workbook(row(kPlain)).text;
-    const std::size_t edition = text.find("edition =");
-    text.erase(edition, text.find('\n', edition) - edition);
+    const std::string text = without_edition(convert_workbook(row(kPlain)).text);
     const SheetOutcome line = convert_workbook(row(kTwoDecimals), {}, text);
     VERIFY_CONVERTED(line);
     VERIFY_MENTIONS(line.warnings, "is displayed as 0.46");

@@ -203,13 +203,16 @@ void add_sheet_options(CLI::App& command, SheetConversion& sheets, Invocation& i
            "KIND=NAME: read this file or worksheet as routes, tools, measurements or products, or "
            "leave it unused");
   add_list("--column", sheets.options.columns,
-           "KIND.COLUMN=HEADING: the heading of a column, as in routes.Tool=Machine");
+           "KIND.COLUMN=HEADING: the headings of columns, as in routes.Tool=Machine,Time=Dauer");
   add_list("--unit", sheets.options.units,
            "KIND.COLUMN=UNIT: the unit of a column of times, as in routes.Time=min");
   add_list("--default", sheets.options.defaults,
            "KIND.COLUMN=VALUE: the value of empty cells, or of a missing column");
   add_list("--fill-down", sheets.options.fill_down,
            "KIND.COLUMN: empty cells repeat the cell above, as in merged cells");
+  add_list(
+      "--unclear", sheets.options.unclear,
+      "how to read unclear cells: routes.Tool=alternatives, routes.Tool=one or KIND.Spec=warn");
   command
       .add_option("--decimal", sheets.decimal_mark, "decimal mark in --sheets (default: detected)")
       ->check(CLI::IsMember({"point", "comma"}));
