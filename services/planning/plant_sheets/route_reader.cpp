@@ -179,6 +179,18 @@ class RouteReader {
     }
   }
 
+  /// Returns true for a last row such as "Total cycle time, 3 h".
+  bool may_have_totals(const table::Row& row) const {
+    const auto first = std::ranges::find_if_not(row.cells, is_blank_cell, &table::InputCell::text);
+    if (first == row.cells.end() || row.line != last_step_line_ || has_measurement(sheet_, row))
+      return false;
+    const std::vector<std::string> words = words_of(first->text);
+    return !words.empty() &&
+           table::is_one_of(words.front(),
+                            {"total", "gesamt", "summe", "合计", "总计", "合計", "합계"}) &&
+           !sheet_.settings().is_release4_plant;
+  }
+
   /// Handles a row that only names a route or module, or has totals. Returns false for other rows.
   bool read_title(const table::Row& row) {
     const auto is_filled = [](const table::InputCell& cell) { return !cell.text.empty(); };
@@ -188,6 +200,11 @@ class RouteReader {
     const bool has_tool = !sheet_.cell(row, Column::kTool).empty();
     if (!has_tool && table::is_one_of(compact(text), {"total", "totals", "sum", "totaltime"})) {
       log_.note_row(sheet_.name(), row.line, "not used (totals)");
+      return true;
+    }
+    if (!has_tool && may_have_totals(row)) {
+      log_.warn_row(sheet_.name(), row.line,
+                    "read as totals, and not used; if it is an operation, give it a label or tool");
       return true;
     }
     if (row.filled_cells() > 1 || has_tool) return false;

@@ -176,6 +176,15 @@ class RunCardsTest : public QObject {
     QCOMPARE(line.spec(2).instructions, "Spec: Clear\nMeasure: Haze (edge)");
   }
 
+  void last_row_with_totals_is_no_step() {
+    const std::string rows =
+        "Op,Title,Tool,Time\n1,Total strip,,5 min\n2,Dry,A,5 min\n3,Bake,A,1 h\n4,Pack,A,1 h\n";
+    const SheetOutcome line = convert_files({{"routes.csv", rows + "-,Total per lot,,130 min\n"}});
+    VERIFY_CONVERTED(line);
+    QCOMPARE(line.route().operations, (Texts{"1", "2", "3", "4"}));
+    VERIFY_MENTIONS(line.warnings, "row 6: read as totals");
+  }
+
   void stage_that_numbers_the_rows_is_their_label() {
     const SheetOutcome line = convert_files({{"routes.csv", "Stage,Tool\n1,A\n2,B\n"}});
     QCOMPARE(line.route().operations, (Texts{"1", "2"}));
