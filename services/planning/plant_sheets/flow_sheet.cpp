@@ -130,7 +130,8 @@ FlowSheet::FlowSheet(table::Table input, const ColumnChoice& choice, SheetKind k
 
 void FlowSheet::read_rows(std::int64_t subheading_line) {
   std::size_t bytes = 0;
-  for (table::Row row;;) {
+  while (true) {
+    table::Row row;  // A reused row would keep the original text of a transliterated cell.
     const auto read = table_.next(row);
     if (read && !*read) return;
     if (!read) {
@@ -158,7 +159,7 @@ void FlowSheet::read_rows(std::int64_t subheading_line) {
       error(row, column, fmt::format("the spreadsheet's formula failed: {}", cell(row, column)));
     }
     read_as_displayed(row);
-    rows_.push_back(row);
+    rows_.push_back(std::move(row));
   }
 }
 
@@ -623,6 +624,11 @@ void FlowSheet::offer_other_meaning(Column column) const {
   const bool is_optional =
       kind_ == SheetKind::kRoutes && column != Column::kTool && column != Column::kInstructions;
   if (is_mapped(column, index) || (!is_optional && !inferred_.contains(index))) return;
+  if (column == Column::kTolerance && !has(Column::kTarget) && !has(Column::kSpec)) {
+    log_->error(fmt::format("{0}: if column '{1}' has complete limits, add --column '{2}={1}'",
+                            location(header(), column), option_heading(index),
+                            option_name(Column::kSpec)));
+  }
   const bool can_show = kind_ == SheetKind::kRoutes;
   log_->error(fmt::format(
       "{0}: to {1} column '{2}' instead of reading it as {3}, add --column '{4}.{5}={2}'",

@@ -185,6 +185,18 @@ class RunCardsTest : public QObject {
     VERIFY_MENTIONS(line.warnings, "row 6: read as totals");
   }
 
+  void transliterated_cell_does_not_leak_into_later_rows() {
+    const SheetOutcome line =
+        convert_files({{"routes.csv", "Op,Tool,Recipe\n1,Печь,Отжиг\n2,Sink,RINSE\n"}});
+    QCOMPARE(line.spec(1).instructions, "Tool: Печь\nОтжиг");
+    QCOMPARE(line.spec(2).instructions, "");
+  }
+
+  void tolerance_without_a_target_offers_the_spec_column() {
+    VERIFY_MENTIONS(convert_files({{"routes.csv", "Op,Tool,Tolerance\n1,A,Bow < 5 um\n"}}).errors,
+                    "--column 'routes.Spec=Tolerance'");
+  }
+
   void stage_that_numbers_the_rows_is_their_label() {
     const SheetOutcome line = convert_files({{"routes.csv", "Stage,Tool\n1,A\n2,B\n"}});
     QCOMPARE(line.route().operations, (Texts{"1", "2"}));
