@@ -8,6 +8,7 @@
 #include "services/planning/plant_sheets/limit_reader.h"
 #include "services/planning/plant_sheets/names.h"
 #include "services/planning/plant_sheets/spec_text.h"
+#include "services/planning/plant_sheets/spec_words.h"
 #include "stations/model/check.h"
 #include "stations/model/limits.h"
 
@@ -119,7 +120,11 @@ void add_quantity(const FlowSheet& sheet, const table::Row& row, std::string_vie
                             return number && !number->unit.empty() && number->unit != "%" &&
                                    !number->unit.contains(heading.unit);
                           });
-  if (quantity.unit.empty() ? has_own_unit : quantity.unit != heading.unit) {
+  // The brackets in a step's title, as in "Etch (2 um)", rarely hold a unit.
+  const bool is_remark = name == single_line(sheet.cell(row, kTitle)) &&
+                         !sheet.settings().is_release4_plant &&
+                         (!is_physical_unit(heading.unit) || has_setting(heading.unit));
+  if (is_remark || (quantity.unit.empty() ? has_own_unit : quantity.unit != heading.unit)) {
     heading = {std::string(name), {}};
   }
   if (quantity.unit.empty()) quantity.unit = heading.unit;

@@ -197,6 +197,13 @@ class RunCardsTest : public QObject {
                     "--column 'routes.Spec=Tolerance'");
   }
 
+  void remark_in_a_title_is_no_unit() {
+    const SheetOutcome line = convert_files(
+        {{"routes.csv", "Op,Title,Tool,Spec\n1,Etch (2 um),A,< 5\n2,Bow (um),A,< 5\n"}});
+    QCOMPARE(line.spec(1).measures.at(0).quantity.unit, "");
+    QCOMPARE(line.spec(2).measures.at(0).quantity.unit, "um");
+  }
+
   void stage_that_numbers_the_rows_is_their_label() {
     const SheetOutcome line = convert_files({{"routes.csv", "Stage,Tool\n1,A\n2,B\n"}});
     QCOMPARE(line.route().operations, (Texts{"1", "2"}));
