@@ -103,10 +103,16 @@ std::optional<double> parse_range_end(std::string_view text, std::string_view co
 std::optional<double> parse_duration_among_settings(std::string_view text) {
   std::vector<std::string> items = split_cell(text, {", ", ";", "@", " at "});
   std::erase_if(items, [](const std::string& item) {
-    const auto number = parse_spec_number(item);
+    const auto parts = parse_spec(item, {});
+    if (!parts || parts->size() != 1) return false;
+    const SpecPart& part = parts->front();
+    if (!part.name.empty() || !part.condition.empty()) return false;
+    const auto& number = part.high ? part.high : part.target;
     return number && is_physical_unit(number->unit) && !minutes_per_unit(number->unit);
   });
-  return items.size() == 1 ? parse_worded_duration(items.front()) : std::nullopt;
+  if (items.size() != 1) return std::nullopt;
+  const auto total = parse_worded_duration(items.front());
+  return total ? total : parse_range_end(items.front(), {});
 }
 
 }  // namespace

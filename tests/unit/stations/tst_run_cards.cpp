@@ -212,10 +212,12 @@ class RunCardsTest : public QObject {
   }
 
   void unclear_time_names_the_time_that_is_planned() {
-    const SheetFiles files{
-        {"routes.csv", "Op,Tool,Time\n1,A,\"10 min, 60 °C\"\n2,A,\"10 min, twice\"\n"}};
+    const SheetFiles files{{"routes.csv",
+                            "Op,Tool,Time\n1,A,\"10 min, 60 °C\"\n2,A,\"10 min, twice\"\n3,A,\"5-8 "
+                            "min, 60-70 °C\"\n"}};
     const SheetOutcome line = convert_files(files);
     QCOMPARE(line.recipe(1).process_ms, 10 * 60'000);
+    QCOMPARE(line.recipe(3).process_ms, 8 * 60'000);
     VERIFY_MENTIONS(line.warnings, "s, min, h or d. Forecasts assume 60 min");
     const SheetOutcome given = convert_files(files, {.defaults = {"routes.Time=20 min"}});
     QCOMPARE(given.recipe(2).process_ms, 20 * 60'000);
