@@ -18,12 +18,12 @@ AUTHORITY_DAYS = 7300
 NEW_KEY = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes"]
 HOST_NAME = re.compile(r"([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)*[a-z]([a-z0-9-]{0,61}[a-z0-9])?")
 TABLE = re.compile(r"(?ms)^\[gateways\.mes\][^\n]*\n(.*?)(?=^\s*\[|\Z)")
-TRUST_STEPS = """Copy {authority} to each terminal, and trust it once:
+TRUST_STEPS = """A new authority was created. Copy {authority} to each terminal, and trust it once:
   Windows   open the file; Install Certificate; Local Machine; Trusted Root Certification Authorities
   Android   Settings; search for "CA certificate"; install the file
   iPadOS    open the file; Settings, Profile Downloaded, Install; then General, About, Certificate Trust Settings
 This authority can vouch only for {names} and their subdomains. Its {fingerprint}
-Run this command again within {days} days to renew the certificate; the terminals keep their trust."""
+Run this command again within {days} days to renew the certificate. For that, keep a copy of the authority's two files: backups omit them."""
 
 
 class Refused(Exception):
@@ -69,6 +69,8 @@ def issue_certificate(folder: Path, work: Path, names: list[str]) -> bool:
                 "-days", str(CERTIFICATE_DAYS), "-extfile", work / "extensions", "-extensions", "server", "-out", work / "certificate.pem")
         openssl("verify", "-CAfile", authority / "authority.crt", work / "certificate.pem")
 
+    if (folder / "authority.crt").exists() != (folder / "authority.key").exists():
+        raise Refused(f"{folder} has only one of authority.crt and authority.key; put both files there, or delete that one to create a new authority")
     try:
         sign(folder)
         return False

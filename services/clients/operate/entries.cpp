@@ -147,7 +147,10 @@ Command TrackOutEntries::to_command(const LotStep& step, const StepEnd& step_end
   if (step.track_out_resolves) arguments["resolve"] = catalog::kTrue;
   if (step_end.utc_ms) {
     arguments["at"] = catalog::format_utc(WallTime{*step_end.utc_ms * 1'000'000});
-    arguments["reason"] = "End time entered on the Operate screen";
+    const bool confirms_duration = minutes_ago == 0 && step.job && step.missed_plan_ms;
+    arguments["reason"] = confirms_duration ? "Unusual duration confirmed; planned: " +
+                                                  duration_text(step.missed_plan_ms.value_or(0))
+                                            : "End time entered on the Operate screen";
   } else if (step.track_out_resolves && !step.ended_ms) {
     arguments["reason"] = "Confirmed on the Operate screen";
   }

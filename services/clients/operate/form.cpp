@@ -145,7 +145,7 @@ void Form::add_material_field(const std::string& material) {
   const std::string name = "Batch of " + material;
   const std::string last = last_batch_of(state_.lots, material);
   const bool is_typed = entries.typed_batches.contains(material);
-  add({.text = name + "\nLast used: " + (last.empty() ? "none" : last), .span = 2});
+  add({.text = last.empty() ? name : name + "\nLast used: " + last, .span = 2});
   add_field(
       {.kind = Kind::kIdField,
        .name = name,

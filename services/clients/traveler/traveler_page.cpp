@@ -121,7 +121,8 @@ class TravelerWriter {
       if (!value.empty()) facts += fmt::format("<span>{}: <b>{}</b></span>", label, escape(value));
     };
     add("Product", lot_.product);
-    add("Route", lot_.route.empty() && route_ != nullptr ? route_->name : lot_.route);
+    add("Route",
+        lot_.route.empty() && route_ != nullptr ? route_->name : calendar_.with_dates(lot_.route));
     add("State", lot_.state);
     add("Priority", lot_.priority);
     add("Due", calendar_.format_plant(lot_.due_ms));
@@ -205,15 +206,14 @@ class TravelerWriter {
   }
 
   void add_note(const NoteRow& note) {
-    add_remark(fmt::format(
-        "{}{}{} &ndash; {}: {}{}",
-        note.at_utc_ms > 0 ? calendar_.format(WallTime{note.at_utc_ms * 1'000'000})
-                           : calendar_.format_plant(note.at_ms),
-        note.details.user.empty() ? "" : ", " + escape(note.details.user),
-        note.details.operation.empty() ? "" : ", op " + escape(note.details.operation),
-        escape(note.kind),
-        escape_multiline(note.kind == "correction" ? calendar_.with_dates(note.text) : note.text),
-        note.reason.empty() ? "" : " (reason: " + escape_multiline(note.reason) + ")"));
+    add_remark(
+        fmt::format("{}{}{} &ndash; {}: {}{}",
+                    note.at_utc_ms > 0 ? calendar_.format(WallTime{note.at_utc_ms * 1'000'000})
+                                       : calendar_.format_plant(note.at_ms),
+                    note.details.user.empty() ? "" : ", " + escape(note.details.user),
+                    note.details.operation.empty() ? "" : ", op " + escape(note.details.operation),
+                    escape(note.kind), escape_multiline(note_text(note, calendar_)),
+                    note.reason.empty() ? "" : " (reason: " + escape_multiline(note.reason) + ")"));
   }
 
   /// Returns the step of the lot's route that a record belongs to, or zero if the route has
@@ -378,6 +378,14 @@ class TravelerWriter {
 };
 
 }  // namespace
+
+std::string note_text(const NoteRow& note, const catalog::Calendar& calendar) {
+  // Only texts that the plant has written can contain plant times.
+  const bool is_plant_text = note.kind == "waiver" || note.kind == "correction" ||
+                             note.kind == "amendment" ||
+                             (note.kind == "hold" && note.details.user.empty());
+  return is_plant_text ? calendar.with_dates(note.text) : note.text;
+}
 
 const stations::Route* find_lot_route(const scheduling::LotRow& lot,
                                       const scheduling::ModelVersions& models) {

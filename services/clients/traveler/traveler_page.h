@@ -16,6 +16,9 @@ Result<std::string> traveler_sheet(const services::scheduling::LotDetail& lot,
                                    const services::scheduling::ModelVersions& models,
                                    const services::catalog::Calendar& calendar);
 
+/// Returns the text of a note in a lot's history, with dates instead of plant times.
+std::string note_text(const scheduling::NoteRow& note, const catalog::Calendar& calendar);
+
 /// Returns the version of its route that an active lot is on, or null if `models` does not have it.
 const stations::Route* find_lot_route(const scheduling::LotRow& lot,
                                       const scheduling::ModelVersions& models);

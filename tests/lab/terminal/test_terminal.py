@@ -63,7 +63,7 @@ def request(address, form=None, context=None, **headers):
     with contextlib.closing(connection):
         connection.request("GET" if form is None else "POST", url.path + ("?" + url.query if url.query else ""), form, headers)
         reply = connection.getresponse()
-        return reply.status, reply.headers, reply.read().decode()
+        return reply.status, reply.headers, reply.read().decode(errors="replace")
 
 
 def gateway_pid(plant):
@@ -109,6 +109,14 @@ def without_users_only_the_printed_address_admits(plant, browser, address):
 def jobs_at_a_pc(plant, browser, _):
     run_scenarios(plant, browser, "A-")
     assert {step["user"] for step in plant.lot("A-1")["history"]} == {"maria"}
+    # A record with this many values is archived at once.
+    plant.do("lots", "start", "Diode", "--lot", "BULK", "--op", "30")
+    plant.do("lots", "track-in", "BULK", "--station", "ELLIPSO", "--op", "30")
+    plant.do("lots", "track-out", "BULK", "--op", "30", *(f"--value=thickness@{slot}=500,501,{480 + slot}" for slot in range(1, 26)))
+    plant.do("lots", "undo-track-out", "BULK", "--op", "30", "--reason", "typo")
+    browser.scan("BULK")
+    browser.shows("thickness, slot 25, site 3", "505")
+    browser.has("the track-out was undone")
 
 
 def double_tap_reload_and_back_record_a_step_once(plant, browser, address):
@@ -256,6 +264,25 @@ def markup_stays_text(plant, browser, address):
     assert not (errors := browser.script_errors()), errors
 
 
+def odd_input_gets_an_answer(plant, browser, address):
+    pid, cookie = gateway_pid(plant), cookies_of(browser)
+    plant.do("lots", "start", "Diode", "--wafers", "2", "--lot", "ODD", "--op", "30")
+    plant.do("lots", "track-in", "ODD", "--station", "ELLIPSO", "--op", "30")
+    state = re.search(r'name="state" value="(\w+)"', request(address + "operate?lot=ODD", {}, Cookie=cookie)[2])[1]
+    for text in (b"", b"\xff\xfe\0", b"-9223372036854775808", b"x" * 200_000):
+        quoted = urllib.parse.quote(text[:2000])
+        fields = ("name", "keys", "before", "content", "layout", "cursor", "user", "f:Comment", "f:reason", "f:step", "f:slots:1", "f:product")
+        form = dict.fromkeys(fields, text) | {"state": state}
+        for action in ("scan", "tap", "enter", "tool", "lot", "file"):
+            assert request(address + "operate", form | {"do": action}, Cookie=cookie)[0] in (200, 422), (action, text[:9])
+        assert request(address + "operate", form | {"state": text, "lost_ms": text}, Cookie=cookie)[0] == 200, text[:9]
+        for page in (f"lot?id={quoted}", f"labels?lot={quoted}", f"command?name={quoted}", f"command?name=lots%20hold&lot={quoted}",
+                     "command?name=lots%20hold&lot=ODD", "command?name=lots%20start", "login"):
+            assert request(address + page, form | {"do": "preview"}, Cookie=cookie)[0] in (200, 204, 403, 422), (page[:30], text[:9])
+    assert gateway_pid(plant) == pid
+    plant.do("lots", "abort", "ODD", "--op", "30", "--not-started", "--reason", "test")
+
+
 def another_origin_changes_nothing(plant, browser, address):
     browser.driver.get(address + "command?name=lots%20hold&lot=A-2")
     browser.find("Reason").send_keys("forged")
@@ -358,6 +385,9 @@ def one_command_opens_it_to_the_network(plant, _browser, address):
     authority = (folder / "authority.crt").read_text()
     assert "renewed" in plant.must("plant terminal --open localhost")
     assert (folder / "authority.crt").read_text() == authority
+    (folder / "authority.crt").unlink()
+    assert "put both files" in plant.must("plant terminal --open localhost", 1), "a saved key is never replaced by mistake"
+    (folder / "authority.crt").write_text(authority)
     for name, is_allowed in (("DNS:localhost", True), ("DNS:bank.example", False), ("IP:10.0.0.1", False)):
         subprocess.run(["openssl", "req", "-x509", "-new", "-key", folder / "key.pem", "-subj", "/O=test", "-addext", "subjectAltName=" + name,
                         "-CA", folder / "authority.crt", "-CAkey", folder / "authority.key", "-out", plant.path("other.pem")], check=True, capture_output=True)
@@ -384,7 +414,7 @@ def main():
         try:
             for test in (without_users_only_the_printed_address_admits, jobs_at_a_pc, double_tap_reload_and_back_record_a_step_once,
                          gateway_kill_keeps_values_and_scans, result_file_fills_the_cells, board_starts_a_lot_and_prints, markup_stays_text,
-                         another_origin_changes_nothing, jobs_at_a_tablet_with_users, operator_may_not_scrap,
+                         odd_input_gets_an_answer, another_origin_changes_nothing, jobs_at_a_tablet_with_users, operator_may_not_scrap,
                          idle_terminal_locks_but_a_wall_display_does_not, one_command_opens_it_to_the_network):
                 started = time.monotonic()
                 test(plant, browser, address)

@@ -54,6 +54,18 @@ class TstGatewayFile : public QObject {
     QCOMPARE(full->mes->requests_per_second, 0.5);
   }
 
+  void terminalOnTheNetwork_needsNamesAndTls_evenOnAClosedNetwork() {
+    const std::string local = kPlant + "[gateways.mes]\nport = 7480\nterminal = true\n";
+    QVERIFY(read(local) && !read(local + "host_names = [\"https://line\"]\n"));
+    std::string open = local + "address = \"0.0.0.0\"\n";
+    open.insert(open.find("[[sites]]"), "tls = \"off-closed-network\"\n");
+    const std::string names = "host_names = [\"Line.Example\"]\n";
+    const std::string tls = "certificate = \"c.pem\"\nkey = \"k.pem\"\n";
+    QVERIFY(!read(open + names) && !read(open + tls));
+    const MesSettings settings = read(open + names + tls).value().mes.value_or(MesSettings());
+    QVERIFY(settings.host_names == std::vector<std::string>{"line.example"});
+  }
+
   void plantWithoutServices_needsNoTable() {
     const std::string alone = kPlant.substr(0, kPlant.find("[[services]]"));
     QVERIFY(read(alone).has_value());

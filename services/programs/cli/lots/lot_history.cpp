@@ -1,4 +1,5 @@
 #include "services/programs/cli/lots/lot_history.h"
+#include "services/clients/traveler/traveler_page.h"
 
 #include <fmt/format.h>
 
@@ -111,14 +112,10 @@ std::string note_title(const NoteRow& note) {
 
 std::string note_line(const NoteRow& note) {
   const DetailsRow& details = note.details;
-  // Only texts that the plant has written can contain plant times.
-  const bool is_plant_text = note.kind == "waiver" || note.kind == "correction" ||
-                             note.kind == "amendment" ||
-                             (note.kind == "hold" && details.user.empty());
   std::string line =
       fmt::format("  {}  {}{}: {}", recorded_time(note.at_ms, note.at_utc_ms), note_title(note),
                   details.user.empty() ? "" : " by " + details.user,
-                  is_plant_text ? calendar().with_dates(note.text) : note.text);
+                  services::traveler::note_text(note, calendar()));
   if (!details.materials.empty()) line += "; materials: " + materials_cell(details);
   if (!details.started_by.empty()) line += "; tracked in by " + details.started_by;
   if (!note.reason.empty() && note.reason != note.text) line += "; reason: " + note.reason;

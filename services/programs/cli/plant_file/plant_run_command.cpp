@@ -181,7 +181,7 @@ void announce_ready(const config::PlantFile& plant, const std::filesystem::path&
                     bool is_new, bool json, Printer& printer) {
   const std::string data = plant.plant.data_directory.string();
   const bool serves_terminal = has_terminal(plant);
-  const Result<std::string> terminal = read_terminal_address(plant);
+  const Result<std::string> terminal = read_terminal_address(plant, plant.sites.front().number);
   if (serves_terminal && !terminal)
     printer.warning(
         "the browser terminal is not available yet; `cohort plant terminal` prints its address "

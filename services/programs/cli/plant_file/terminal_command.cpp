@@ -43,7 +43,8 @@ task::Task<Exit> open_terminal_to_network(Context context, TerminalOptions optio
 task::Task<Exit> run_terminal_command(Context context, TerminalOptions options) {
   if (!options.names.empty())
     co_return co_await open_terminal_to_network(context, std::move(options));
-  const Result<std::string> address = read_terminal_address(context.plant());
+  const Result<std::string> address =
+      read_terminal_address(context.plant(), context.host().site().number);
   if (!address) co_return failed(context, address.error(), false);
   context.line(context.json ? wire::Message().set("address", *address).to_json()
                             : harmless(*address));
@@ -58,20 +59,16 @@ bool has_terminal(const config::PlantFile& plant) {
          plant.service("mes-gateway") != nullptr;
 }
 
-Result<std::string> read_terminal_address(const config::PlantFile& plant) {
+Result<std::string> read_terminal_address(const config::PlantFile& plant, SiteId site) {
   if (!has_terminal(plant)) {
     return make_error(
         Errc::kRefused,
         fmt::format("{} does not turn the browser terminal on; see docs/guide/terminal.md",
                     plant.path.string()));
   }
-  std::string problem;
-  for (const config::Site& site : plant.sites) {
-    auto address =
-        config::read_text_file(services::gateways::terminal_address_path(plant, site.number));
-    if (address) return address;
-    problem = address.error().text;
-  }
+  auto address = config::read_text_file(services::gateways::terminal_address_path(plant, site));
+  if (address) return address;
+  const std::string& problem = address.error().text;
   return make_error(
       Errc::kRefused,
       fmt::format("the browser terminal's address is not available ({}); run this as the "

@@ -105,7 +105,7 @@ Html draw_draft(const catalog::Command& command, const FormSubject& subject, con
       subject.lot == nullptr ? "board" : "lot?id=" + url_encoded(subject.lot->lot);
   if (draft.stage == Draft::Stage::kForm) {
     return markup(
-        R"(<div id="form">{}</div><div class="buttons"><a class="button" href="{}">Cancel</a>)"
+        R"(<div id="form">{}</div><div class="buttons"><a class="button" href="{}">Back</a>)"
         R"(<button type="button" id="preview" class="primary" data-do="preview">Preview</button></div>)",
         draw_form(command, subject, draft.texts), back);
   }

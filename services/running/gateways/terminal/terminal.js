@@ -333,7 +333,7 @@ document.addEventListener("DOMContentLoaded", () => {
     // An input from before the reload must not start a command now.
     queue = [...saved.inputs.map((input) => ({ ...input, wasSent: true })), { do: "restore", at: Date.now() }];
   }
-  focusField($(document.body.dataset.focus));
+  focusField($(document.body.dataset.focus) ?? document.querySelector("#form :is(input:not([type=checkbox]), textarea)"));
   if (queue.length > 0) exchange();
   else schedule(POLL_INTERVAL_MS);
   save();

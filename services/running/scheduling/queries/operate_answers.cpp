@@ -20,6 +20,7 @@
 #include "services/plant_book/rules/wafers.h"
 #include "services/running/scheduling/queries/lot_answers.h"
 #include "services/running/scheduling/queries/lot_lookup.h"
+#include "services/running/scheduling/storage/wafer_history.h"
 
 namespace cohort::services::scheduling {
 namespace {
@@ -32,23 +33,44 @@ bool has_step_left(const Book& book, const Lot& lot) {
   return !dispatch::is_over(lot.state) && !book.is_done(lot);
 }
 
-/// Returns the record that an undo has voided, or null unless the lot is still held by that undo.
-const dispatch::StepRecord* find_undone_record(const Book& book, const Lot& lot) {
+/// Returns true if the lot is held because its last track-out was undone.
+bool is_undone(const Book& book, const Lot& lot) {
   const auto open = book.manual.open_steps.find(lot.id);
-  if (lot.order != 0 || open == book.manual.open_steps.end()) return nullptr;
+  if (lot.order != 0 || open == book.manual.open_steps.end()) return false;
   for (const dispatch::StepRecord& record : lot.history | std::views::reverse) {
-    if (record.step != lot.step) continue;
-    return open->second.ended_ms == record.completed_ms ? &record : nullptr;
+    if (record.step == lot.step) return open->second.ended_ms == record.completed_ms;
   }
-  return nullptr;
+  return lot.earlier.last_step == lot.step &&
+         open->second.ended_ms == lot.earlier.last_completed_ms;
+}
+
+/// Lists the values of the record that an undo has voided. A large record is already archived.
+/// Requires: is_undone(). Errors: those of the archive.
+Result<std::vector<LotStep::Value>> list_void_values(const LotArchive* archive, const Lot& lot) {
+  Result<dispatch::ArchivedSteps> history = dispatch::ArchivedSteps{lot.serial, lot.history};
+  if (std::ranges::count(lot.history, lot.step, &dispatch::StepRecord::step) == 0)
+    history = full_history(archive, lot);
+  if (!history) return std::unexpected(history.error());
+  const auto record = std::ranges::find(history->steps.rbegin(), history->steps.rend(), lot.step,
+                                        &dispatch::StepRecord::step);
+  std::vector<LotStep::Value> values;
+  if (record == history->steps.rend()) return values;
+  for (const dispatch::QuantityValues& quantity : record->quantities) {
+    for (const dispatch::WaferValues& wafer : quantity.wafers) {
+      for (const dispatch::SiteValue& site : wafer.sites) {
+        values.push_back(
+            {quantity.name, wafer.wafer.slot, std::max<std::int64_t>(site.site, 1), site.value});
+      }
+    }
+  }
+  return values;
 }
 
 /// Works like hold_text(), but omits the command-line advice for an unresolved job.
 std::string operator_hold_text(const Book& book, const Lot& lot) {
   if (lot.question.order == 0) return dispatch::hold_text(lot);
-  std::string text = find_undone_record(book, lot) != nullptr
-                         ? "the track-out was undone"
-                         : "the last job was aborted or interrupted";
+  std::string text =
+      is_undone(book, lot) ? "the track-out was undone" : "the last job was aborted or interrupted";
   for (const dispatch::Hold& hold : lot.holds) {
     if (hold.number != lot.question.hold && hold.at_step <= lot.step) text += "; " + hold.reason;
   }
@@ -210,7 +232,7 @@ StationQueue describe_station_queue(const dispatch::PlantBook& plant, const Book
   return answer;
 }
 
-/// Adds the times and the void values of a step that awaits its track-out.
+/// Adds the times of a step that awaits its track-out.
 void add_open_step(const Book& book, const Lot& lot, LotStep& answer) {
   const auto open = book.manual.open_steps.find(lot.id);
   if (open == book.manual.open_steps.end()) return;
@@ -219,16 +241,6 @@ void add_open_step(const Book& book, const Lot& lot, LotStep& answer) {
   if (dispatch::has_unusual_duration(book, lot))
     answer.missed_plan_ms = book.recipe_of(lot).process_ms;
   answer.track_out_resolves = lot.order == 0 && book.rules().has(strict::kNoSideDoors);
-  const dispatch::StepRecord* const record = find_undone_record(book, lot);
-  if (record == nullptr) return;
-  for (const dispatch::QuantityValues& quantity : record->quantities) {
-    for (const dispatch::WaferValues& wafer : quantity.wafers) {
-      for (const dispatch::SiteValue& site : wafer.sites) {
-        answer.void_values.push_back(
-            {quantity.name, wafer.wafer.slot, std::max<std::int64_t>(site.site, 1), site.value});
-      }
-    }
-  }
 }
 
 /// Adds what the lot's next step asks for. Requires: has_step_left().
@@ -285,7 +297,7 @@ wire::Message to_operate_reply(const Result<Answer>& answer) {
 
 Result<OperateView> describe_operation(const dispatch::PlantBook& plant,
                                        const OperateView::Question& question,
-                                       dispatch::PlantTime now_ms) {
+                                       dispatch::PlantTime now_ms, const LotArchive* archive) {
   constexpr std::size_t kMaxLots = stations::limits::kLotsPerJob + 1;
   if (question.lots.size() > kMaxLots) {
     return make_error(
@@ -305,6 +317,11 @@ Result<OperateView> describe_operation(const dispatch::PlantBook& plant,
   view.lots.reserve(question.lots.size());
   for (const std::string& id : question.lots) {
     view.lots.push_back(describe_lot_step(plant, tool, id, now_ms));
+    const Lot* const lot = plant.book().lot(id);
+    if (lot == nullptr || !is_undone(plant.book(), *lot)) continue;
+    // Without the archive, the operator can still type the values again.
+    view.lots.back().void_values =
+        list_void_values(archive, *lot).value_or(std::vector<LotStep::Value>());
   }
   return view;
 }
@@ -349,7 +366,7 @@ std::optional<wire::Message> answer_operate_query(const dispatch::PlantBook& pla
   if (what != OperateView::kQuestion) return std::nullopt;
   const auto asked = wire::from_message<OperateView::Question>(question);
   return to_operate_reply(
-      describe_operation(plant, asked.value_or(OperateView::Question()), now_ms));
+      describe_operation(plant, asked.value_or(OperateView::Question()), now_ms, archive));
 }
 
 }  // namespace cohort::services::scheduling

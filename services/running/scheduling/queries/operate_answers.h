@@ -14,7 +14,8 @@ namespace cohort::services::scheduling {
 /// Errors: kInvalidArgument if the station is unknown, or the query names too many lots.
 Result<OperateView> describe_operation(const dispatch::PlantBook& plant,
                                        const OperateView::Question& question,
-                                       dispatch::PlantTime now_ms);
+                                       dispatch::PlantTime now_ms,
+                                       const LotArchive* archive = nullptr);
 
 /// Looks up a scanned text. `archive` may be null. Errors: those of the archive.
 Result<ScanMatch> match_scan(const dispatch::Book& book, const LotArchive* archive,
