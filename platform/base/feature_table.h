@@ -225,5 +225,7 @@ inline constexpr Feature kLotRecords{6};
 inline constexpr Feature kLargeLines{6};
 /// A longer copy of a log completes the runs and replaces the cut-off value of an earlier import.
 inline constexpr Feature kGrowingLogs{6};
+/// A model can have a working calendar, crews and lot sizes.
+inline constexpr Feature kWorkCalendar{6};
 
 }  // namespace cohort::feature

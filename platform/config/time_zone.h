@@ -1,5 +1,4 @@
-/// Access to the plant file's key plant.time_zone, which only user interfaces need. Private to
-/// Cohort's own programs.
+/// Access to the plant file's key plant.time_zone. Private to Cohort's own programs.
 #pragma once
 
 #include <string>

@@ -19,7 +19,7 @@ cohort_add_library(services_protocols LAYER services
     CUT operators/api.h operators/client.cpp operators/question.h operators/local_reads.h operators/service_call.cpp operators/service_call.h
     operators/roles.cpp operators/roles.h operators/trail_reading.cpp operators/trail_reading.h sites/api.h sites/client.cpp
     scheduling/model_client.cpp scheduling/model_reply.h scheduling/trace/api.h scheduling/trace_client.cpp scheduling/records_client.cpp scheduling/records/api.h scheduling/charts/api.h
-    scheduling/families/api.h gateways/forwarding/api.h gateways/api.h
+    scheduling/families/api.h scheduling/shifts/api.h gateways/forwarding/api.h gateways/api.h
     CUT recorder/api.h recorder/client.cpp recorder/limits.h recorder/moment.cpp recorder/moment.h recorder/stays.cpp recorder/stays.h
   DEPS base wire task client tools stations catalog gate dispatch
   EXTERNAL fmt::fmt)

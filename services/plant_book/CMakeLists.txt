@@ -30,5 +30,6 @@ cohort_add_library(dispatch LAYER services INSTRUMENTED
     rules/late_entries.cpp rules/late_entries.h types/past_restriction.h
     CUT rules/attributes.cpp rules/attributes.h rules/closed_lots.cpp rules/closed_lots.h rules/corrected_record.cpp rules/corrected_record.h
     rules/corrections.cpp rules/corrections.h rules/material_rules.cpp rules/material_rules.h types/record_commands.h state/record_fields.h
+    rules/working_time.cpp rules/working_time.h state/calendar_fields.h
   DEPS base wire stations catalog dispatch_rules plant_fab
   EXTERNAL fmt::fmt)

@@ -44,6 +44,7 @@
 #include "services/plant_book/rules/track_in.h"
 #include "services/plant_book/rules/track_out.h"
 #include "services/plant_book/rules/wafers.h"
+#include "services/plant_book/rules/working_time.h"
 #include "services/plant_book/state/book_codec.h"
 #include "services/plant_book/types/limits.h"
 
@@ -141,6 +142,7 @@ Applied PlantBook::apply(const Command& command, PlantTime at_ms, const Origin& 
   queues_.update(book_);
   Change change{book_, applied, queues_};
   book_.origin.clock = origin.clock;
+  update_utc_origin(book_);
   note_time_jump(book_, at_ms);
   book_.now_ms = std::max(book_.now_ms, at_ms);
   book_.origin.may_waive = origin.may_waive;
@@ -156,7 +158,9 @@ Applied PlantBook::apply(const Command& command, PlantTime at_ms, const Origin& 
   if (change.has_amended_records) outdate_bases(book_);
   if (!std::holds_alternative<LoadRecords>(command)) book_.records.basis.clear();
   if (!done) applied.refused = done.error();
-  if (scope_of(command, book_.level).kind == CommandScope::Kind::kPlant) {
+  const bool may_begin_shift = book_.simulates_operators && std::holds_alternative<Tick>(command) &&
+                               stations::has_calendar(book_.model);
+  if (may_begin_shift || scope_of(command, book_.level).kind == CommandScope::Kind::kPlant) {
     queues_.candidates().mark_all();
   }
   decay_waits(book_);  // the command may have changed the policy, the level or the families

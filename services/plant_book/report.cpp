@@ -8,6 +8,7 @@
 #include "services/plant_book/dispatch_list.h"
 #include "services/plant_book/rules/rules.h"
 #include "services/plant_book/rules/tool_usage.h"
+#include "services/plant_book/rules/working_time.h"
 #include "services/plant_book/state/stockers.h"
 
 namespace cohort::services::dispatch {
@@ -84,15 +85,25 @@ PlantReport totals_of(const PlantBook& plant) {
   return report;
 }
 
-double utilization_of(const Book& book, const BookStation& station, const PlantReport& totals) {
-  const PlantTime period_ms = std::max<PlantTime>(1, totals.to_ms - totals.from_ms);
-  const PlantTime busy_ms = station.busy_ms + running_time(book, station);
-  return std::min(1.0, static_cast<double>(busy_ms) / static_cast<double>(period_ms));
+double UtilizationMeter::of(const BookStation& station) {
+  if (stations::WorkingHours hours = hours_of(book_, station); hours != hours_) {
+    hours_ = std::move(hours);
+    period_ms_ = calendar_of(book_, hours_).worked(totals_.from_ms, totals_.to_ms);
+  }
+  const PlantTime running_ms = running_time(book_, station);
+  PlantTime busy_ms = station.busy_ms + running_ms;
+  if (!hours_.is_continuous()) {
+    busy_ms -= station.off_shift_ms +
+               off_shift_time(book_, station, book_.now_ms - running_ms, book_.now_ms);
+  }
+  return std::min(
+      1.0, static_cast<double>(busy_ms) / static_cast<double>(std::max<PlantTime>(1, period_ms_)));
 }
 
 PlantReport report_of(const PlantBook& plant) {
   const Book& book = plant.book();
   PlantReport report = totals_of(plant);
+  UtilizationMeter utilization(book, report);
   for (const BookStation& station : book.stations) {
     StationReport& row = report.stations.emplace_back();
     row.station = station.name;
@@ -100,7 +111,7 @@ PlantReport report_of(const PlantBook& plant) {
     row.jobs = station.jobs;
     row.busy_ms = station.busy_ms;
     row.running_ms = running_time(book, station);
-    row.utilisation = utilization_of(book, station, report);
+    row.utilisation = utilization.of(station);
     const auto times = station.log.times(book.now_ms);
     for (std::size_t state = 0; state < times.size(); ++state) {
       row.times.push_back({std::string(words(EquipmentState{})[state]), times[state]});

@@ -14,8 +14,20 @@ namespace cohort::services::dispatch {
 PlantReport report_of(const PlantBook& plant);
 /// Returns the report without its rows for stations.
 PlantReport totals_of(const PlantBook& plant);
-/// Returns StationReport::utilisation for the period of `totals`.
-double utilization_of(const Book& book, const BookStation& station, const PlantReport& totals);
+
+/// Computes StationReport::utilisation for the period of `totals`, counting only working hours.
+class UtilizationMeter {
+ public:
+  UtilizationMeter(const Book& book, const PlantReport& totals) : book_(book), totals_(totals) {}
+  double of(const BookStation& station);
+
+ private:
+  const Book& book_;
+  const PlantReport& totals_;
+  /// The last station's hours and working time, which most other stations share.
+  stations::WorkingHours hours_;
+  PlantTime period_ms_ = totals_.to_ms - totals_.from_ms;
+};
 
 /// Busy time of a machine's finished jobs inside [from_ms, to_ms), from the lots' histories: for a
 /// utilisation while lots keep coming, without the start and the end of a run.

@@ -1,8 +1,8 @@
 # Reads the production model from a plant file.
 cohort_add_library(fab_config LAYER stations_config COLD
   SOURCES fab_file.cpp fab_file.h fab_reader.cpp fab_reader.h materials_reader.cpp process_rules_reader.cpp process_rules_reader.h
-          step_spec_reader.cpp step_spec_reader.h
-  DEPS base config plant_model
+          step_spec_reader.cpp step_spec_reader.h calendar_reader.cpp calendar_reader.h
+  DEPS base config plant_model time_zone
   EXTERNAL fmt::fmt)
 
 # Reads tool profiles.

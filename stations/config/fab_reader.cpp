@@ -163,6 +163,7 @@ PlantModel FabReader::read() {
   read_recipes(fab);
   read_routes(fab);
   read_products(fab);
+  read_calendar(fab);
   if (fab.has("policy")) read_policy(fab);
   read_safety(fab);
   if (fab.has("reticles")) read_reticles(fab);
@@ -334,6 +335,7 @@ void FabReader::read_families(Reader& fab) {
     if (reader.has("maintenance")) read_maintenance(reader, family);
     if (reader.has("breakdowns")) read_breakdowns(reader, family);
     read_process_rules(reader, family);
+    family.staffing = read_staffing(reader);
     families_.emplace(family.name, model_.families.size());
     model_.families.push_back(std::move(family));
   });
@@ -558,6 +560,10 @@ void FabReader::read_products(Reader& fab) {
           reader.integer("weekly_lots", 0, std::int64_t{limits::kWeeklyLots}).value_or(0));
     }
     if (reader.has("cycle_hours")) product.cycle_ms = hours(reader, "cycle_hours");
+    if (reader.has("wafers")) {
+      product.wafers =
+          static_cast<std::uint8_t>(reader.integer("wafers", 1, limits::kMaxLotSize).value_or(0));
+    }
     if (reader.has("test_wafers")) {
       product.is_test_wafers = reader.flag("test_wafers").value_or(false);
     }

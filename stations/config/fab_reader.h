@@ -43,6 +43,8 @@ class FabReader {
   void read_layout(Reader& fab);
   std::size_t read_room(Reader& family);
   void read_families(Reader& fab);
+  Staffing read_staffing(Reader& family);
+  void read_calendar(Reader& fab);
   void read_stations();
   void read_recipes(Reader& fab);
   void read_maintenance(Reader& reader, Family& family);

@@ -6,5 +6,6 @@ cohort_add_library(plant_model LAYER plant_model
     moved_rules.h passage.cpp passage.h plant_clock.h plant_model.cpp plant_model.h plant_time.h ports.h process_rules.h
     recipe_text.cpp recipe_text.h rule_limits.h similar_names.h station_model.cpp station_model.h step_matching.cpp
     step_matching.h way.cpp way.h
+    CUT staffing.cpp staffing.h work_calendar.cpp work_calendar.h working_hours.h
   DEPS base
   EXTERNAL fmt::fmt)

@@ -57,6 +57,7 @@ class Checker {
     check_routes();
     check_products();
     check_materials(model_, faults_);
+    check_calendar(model_, faults_);
     return std::move(faults_);
   }
 

@@ -10,6 +10,7 @@
 
 namespace cohort::stations {
 
+void check_calendar(const PlantModel& model, std::vector<ModelFault>& faults);
 void check_materials(const PlantModel& model, std::vector<ModelFault>& faults);
 void check_process_rules(const PlantModel& model, const limits::SizeLimits& max,
                          std::vector<ModelFault>& faults);

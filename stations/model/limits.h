@@ -51,6 +51,13 @@ inline constexpr std::uint16_t kMaxReworkRouteSteps = 20;
 inline constexpr std::uint16_t kMaxReworksPerLoop = 20;
 inline constexpr std::size_t kProducts = 2'000;
 inline constexpr std::uint32_t kWeeklyLots = 2'000;  ///< of all products
+inline constexpr std::size_t kMaxShifts = 64;        ///< per week
+inline constexpr std::size_t kMaxHolidays = 2'000;
+inline constexpr std::size_t kMaxClockChanges = 1'000;
+inline constexpr std::size_t kMaxCrews = 16;
+inline constexpr std::uint16_t kMaxCrewSize = 1'000;
+inline constexpr std::uint16_t kMaxAllowancePercent = 200;
+inline constexpr std::uint8_t kMaxLotSize = 25;
 
 /// The limits that depend on the plant's level.
 struct SizeLimits {

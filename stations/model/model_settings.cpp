@@ -5,6 +5,9 @@
 
 #include <utility>
 
+#include "platform/base/rng.h"
+#include "stations/model/staffing.h"
+
 namespace cohort::stations {
 
 namespace {
@@ -57,6 +60,7 @@ class SettingLister {
     for (const Family& family : model_.families) add_family(family);
     add_layout();
     add_materials();
+    if (has_calendar(model_)) add_calendar();
     part_ = "plant";
     if (!is_audit_ || model_.reviews_quality_holds) {
       add_flag("review of quality holds", model_.reviews_quality_holds);
@@ -100,6 +104,7 @@ class SettingLister {
   void add_process_rules(const Family& family);
   void add_layout();
   void add_materials();
+  void add_calendar();
 
   const PlantModel& model_;
   const StepNamer step_name_;
@@ -170,6 +175,7 @@ void SettingLister::add_product(const Product& product) {
   add_count(pick("lots a week", "weekly starts"), product.weekly_lots);
   add_time("cycle time", product.cycle_ms);
   add_flag("test wafers", product.is_test_wafers);
+  if (product.wafers != 0) add_count("lot size", product.wafers);
 }
 
 void SettingLister::add_recipe(const Recipe& recipe) {
@@ -230,6 +236,12 @@ void SettingLister::add_family(const Family& family) {
       format_minutes(breakdowns.repair_ms) + " every " + format_minutes(breakdowns.between_ms),
       breakdowns.between_ms == 0);
   add_process_rules(family);
+  const auto& [hours, attendance, crew] = family.staffing;
+  if (hours.is_set()) add("hours", format_hours(hours));
+  if (attendance != Attendance::kOnSite) {
+    add("attendance", std::string(kAttendanceNames.at(static_cast<std::size_t>(attendance))));
+  }
+  add("crew", crew);
 }
 
 void SettingLister::add_process_rules(const Family& family) {
@@ -250,6 +262,26 @@ void SettingLister::add_process_rules(const Family& family) {
         "{} every {}, first after {}{}", format_minutes(plan.length_ms), amount(plan.period),
         amount(plan.first), plan.needs_sign_off ? ", with sign-off" : "");
     add("PM " + plan.name, pick(schedule, "(" + schedule + ")"));
+  }
+}
+
+void SettingLister::add_calendar() {
+  const auto& [hours, dates, crews, allowance_percent] = model_.calendar;
+  part_ = "calendar";
+  if (hours.is_set()) add("hours", format_hours(hours));
+  add("time zone", dates.time_zone);
+  std::uint64_t digest = 0;
+  for (const ClockChange& change : dates.clock_changes) {
+    digest = mix64(digest + static_cast<std::uint64_t>(change.utc_ms + change.offset_ms));
+  }
+  if (digest != 0) add("time zone rules", fmt::format("version {:08x}", digest >> 32U), true);
+  for (const std::int64_t day : dates.holidays) add("holiday " + format_day(day), "closed");
+  add("simulation start", format_day(dates.start_day), true);
+  add("allowance", fmt::format("{} %", allowance_percent), true);
+  for (const OperatorCrew& crew : crews) {
+    part_ = "crew " + crew.name;
+    add_count("people", crew.people);
+    if (crew.hours.is_set()) add("hours", format_hours(crew.hours));
   }
 }
 

@@ -60,8 +60,17 @@ std::size_t size_of(const Route& route) {
 std::size_t estimate_encoded_size(const PlantModel& model) {
   std::size_t named_parts = 1 + model.layout.areas.size() + model.layout.paths.size() +
                             model.stations.size() + model.products.size();
-  std::size_t bytes = 0;
+  const auto size_of_hours = [](const WorkingHours& hours) {
+    return hours.shifts.size() * 2 * kNumberBytes;
+  };
+  const PlantCalendar& calendar = model.calendar;
+  std::size_t bytes = size_of_hours(calendar.hours) +
+                      (calendar.dates.holidays.size() * kStepBytes) +
+                      (calendar.dates.clock_changes.size() * 2 * kNumberBytes);
+  for (const OperatorCrew& crew : calendar.crews)
+    bytes += kNamedPartBytes + size_of_hours(crew.hours);
   for (const Family& family : model.families) {
+    bytes += size_of_hours(family.staffing.hours) + family.staffing.crew.size();
     named_parts += 2 + family.maintenance.size() + family.pm_plans.size();
     for (const SetupChange& change : family.setup_table.changes) {
       bytes += 2 + change.from.size() + change.to.size() + kNumberBytes;

@@ -98,9 +98,9 @@ bool has_level5_fields(const PlantModel& model) {
     return !route.operations.empty() || !route.step_specs.empty();
   };
   const auto in_family = [](const Family& each) { return each.kind == EquipmentKind::kProcess; };
-  // An edition is encoded after the fields of level 5, so it implies them.
+  // An edition and a calendar are encoded after the fields of level 5, so they imply them.
   return model.reviews_quality_holds || model.has_manual_transport || model.edition != kNoEdition ||
-         std::ranges::any_of(model.stations, &Station::is_manual) ||
+         has_planning_fields(model) || std::ranges::any_of(model.stations, &Station::is_manual) ||
          std::ranges::any_of(model.families, in_family) ||
          std::ranges::any_of(model.recipes, in_recipe) ||
          std::ranges::any_of(model.routes, in_route);

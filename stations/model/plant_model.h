@@ -20,6 +20,7 @@
 #include "stations/model/plant_time.h"
 #include "stations/model/process_rules.h"
 #include "stations/model/step_spec.h"
+#include "stations/model/working_hours.h"
 
 namespace cohort::stations {
 
@@ -88,6 +89,7 @@ struct Family {
   Breakdowns breakdowns;
   SetupTable setup_table = {};  ///< Used with Recipe::setup, instead of `setup`.
   std::vector<PmPlan> pm_plans = {};
+  Staffing staffing = {};
   bool operator==(const Family&) const = default;
 
   /// How many jobs one of its stations does side by side.
@@ -174,6 +176,7 @@ struct Product {
   PlantTime cycle_ms = 0;         ///< from release until a lot is due; 0: a multiple of its work
   /// Never two in one batch, and no station twice that is not the only one of its family.
   bool is_test_wafers = false;
+  std::uint8_t wafers = 0;  ///< Default lot size; zero for a full carrier.
   bool operator==(const Product&) const = default;
 };
 
@@ -192,6 +195,7 @@ struct PlantModel {
   /// starts with a track-in.
   bool has_manual_transport = false;
   std::uint16_t edition = kNoEdition;  ///< The key plant.edition.
+  PlantCalendar calendar = {};
   bool operator==(const PlantModel&) const = default;
 
   /// Null: there is none of this name.
@@ -266,6 +270,10 @@ Result<void> check_model_level4(const PlantModel& model);
 Result<void> check_model_level5(const PlantModel& model);
 /// Returns true if the model has a list that is too long for release 0.4 to decode.
 bool exceeds_level5_sizes(const PlantModel& model);
+/// Returns true if the model says anything about working hours, attendance or crews.
+bool has_calendar(const PlantModel& model);
+/// Returns true if the model has a calendar or a lot size, which release 0.4 cannot decode.
+bool has_planning_fields(const PlantModel& model);
 /// Returns true if the model uses a field that releases 0.1 to 0.3 do not have.
 bool has_level5_fields(const PlantModel& model);
 /// Returns true if releases 0.1 to 0.3 cannot run the model, because it has such a field or

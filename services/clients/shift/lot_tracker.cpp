@@ -179,7 +179,7 @@ void LotTracker::add_urgent_lots(std::int64_t end_ms, Report& report) const {
   for (const auto& [name, lot] : lots_) {
     if (!report.covers(lot.area)) continue;
     if (lot.priority == "super-hot") hot_lots.push_back(name);
-    if (!lot.deadline_ms || *lot.deadline_ms - end_ms > kOutlookMs) continue;
+    if (!lot.deadline_ms || *lot.deadline_ms - end_ms > report.outlook_ms) continue;
     queue_times.push_back({name, lot.area, lot.step, lot.state, *lot.deadline_ms - end_ms});
   }
   for (const auto& [name, lot] : lots_) {

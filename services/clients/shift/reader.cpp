@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <ranges>
 
+#include "platform/task/timeout.h"
 #include "platform/tools/news.h"
 #include "services/clients/scheduling/api.h"
+#include "services/clients/scheduling/shifts/api.h"
 #include "services/clients/shift/report_builder.h"
 
 namespace cohort::services::shift {
@@ -140,6 +142,15 @@ task::Task<Result<Report>> read_record(client::Process& process, Request request
 }  // namespace
 
 task::Task<Result<Report>> read_report(client::Process& process, Request request) {
+  // The record is available without scheduling, so the report must not depend on this reply.
+  const scheduling::ShiftWindow::Question question{request.to};
+  auto query = task::within(
+      process.scheduler(), scheduling::ask<scheduling::ShiftWindow>(process, question), seconds(2));
+  const auto shifts = co_await query;
+  if (shifts && *shifts) {
+    if (request.starts_with_shift) request.from = (*shifts)->from.value_or(request.from);
+    request.outlook_ms = std::max(kOutlookMs, (*shifts)->outlook_ms.value_or(0));
+  }
   Result<Report> report = co_await read_record(process, request);
   if (report) {
     auto periods = co_await scheduling::ask_lost_periods(process);

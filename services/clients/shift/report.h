@@ -15,7 +15,8 @@
 namespace cohort::services::shift {
 
 inline constexpr Duration kDefaultLength = std::chrono::hours(8);
-/// The report lists the PMs and queue-time limits that are due within this time after its end.
+/// The report lists the PMs and queue-time limits that are due within this time after its end, or
+/// until the next shift ends if that is later.
 inline constexpr std::int64_t kOutlookMs = std::int64_t{12} * 3'600'000;
 /// The same for PMs by wafer count.
 inline constexpr std::int64_t kOutlookWafers = 500;
@@ -28,6 +29,8 @@ struct Request {
   double clock_factor = 1;
   std::map<std::int64_t, std::string> hosts = {};  ///< Host names by site number.
   std::string area = {};  ///< Limits the lists of stations and lots to one area, unless empty.
+  bool starts_with_shift = false;  ///< If true, the start of the latest shift replaces `from`.
+  std::int64_t outlook_ms = kOutlookMs;  ///< Set by read_report().
 
   /// Copies the settings from a config::PlantFile, which this layer cannot include.
   void set_plant(const auto& file) {
@@ -211,6 +214,7 @@ struct Report {
   bool covers(const std::string& name) const { return area.empty() || area == name; }
   std::vector<catalog::LostPeriod> lost_periods = {};  ///< The periods that affect the report.
   std::vector<Scrap> scraps = {};
+  std::int64_t outlook_ms = kOutlookMs;  ///< Not part of the JSON report.
 
   static void fields(auto& io, auto& x) {
     io("plant", x.plant), io("from_ns", x.from), io("to_ns", x.to), io("shortened", x.is_shortened);

@@ -27,6 +27,7 @@ ReportBuilder::ReportBuilder(Request request, const recorder::Moment& start)
       last_lot_news_(start.at()),
       last_news_ms_(start.plant_ms()) {
   report_.area = request_.area;
+  report_.outlook_ms = request_.outlook_ms;
   report_.is_real_time = request_.clock_factor == 1;
   report_.is_shortened = start.at() > request_.from;
   report_.from = std::max(start.at(), request_.from);

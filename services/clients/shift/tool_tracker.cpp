@@ -24,14 +24,15 @@ bool covers_station(const Report& report, const wire::Message& row) {
   return report.covers(row.text("area")) || is_vehicle_row(row);
 }
 
-void add_pms(const StationRow& row, std::int64_t end_ms, std::vector<Pm>& pms) {
+void add_pms(const StationRow& row, std::int64_t end_ms, std::int64_t outlook_ms,
+             std::vector<Pm>& pms) {
   if (!row.pm_due.empty()) {
     const char* status = row.state == "scheduled-down" ? "in progress" : "due";
     if (row.awaits_sign_off) status = "awaiting sign-off";
     pms.push_back({row.station, row.pm_due, status});
   }
   const scheduling::NextPm& next = row.next_pm;
-  if (next.due_ms && *next.due_ms - end_ms <= kOutlookMs) {
+  if (next.due_ms && *next.due_ms - end_ms <= outlook_ms) {
     pms.push_back({.station = row.station,
                    .plan = next.timed_plan,
                    .status = Pm::kUpcoming,
@@ -106,7 +107,7 @@ void ToolTracker::finish(std::int64_t end_ms, Report& report) const {
     const Result<StationRow> row = wire::from_message<StationRow>(tool.row);
     if (!row) continue;
     if (tool.is_present && covers_station(report, tool.row)) {
-      add_pms(*row, end_ms, pms);
+      add_pms(*row, end_ms, report.outlook_ms, pms);
       add_restrictions(*row, tool.disqualified, restrictions);
     }
     if (is_vehicle_row(tool.row) || row->kind == "stocker") continue;

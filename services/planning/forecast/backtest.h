@@ -33,7 +33,8 @@ struct Backtest {
 /// so that no sample is tested against itself.
 Backtest run_backtest(std::span<const PastForecast> forecasts);
 
-/// Widens an ETA range by the errors observed in the back-test.
+/// Widens an ETA range by the errors observed in the back-test. If the plant has working hours, the
+/// errors are in working time, and the range also allows for lots that start later.
 LotEstimate::Ready widened(const LotEstimate::Ready& ready, stations::PlantTime now_ms,
                            const Backtest& backtest);
 

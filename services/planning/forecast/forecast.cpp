@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "services/planning/forecast/forecast_methods.h"
+#include "services/plant_book/rules/working_time.h"
 
 namespace cohort::services::planning {
 namespace {
@@ -37,6 +38,21 @@ Result<void> validate_starts(const dispatch::Book& book, std::span<const LotStar
                       fmt::format("cannot simulate the start of lot {}: {}", lot.lot, problem));
   }
   return {};
+}
+
+Result<std::vector<ForecastLot>> run_best_method(const PlantCut& cut,
+                                                 const ForecastOptions& options,
+                                                 std::uint64_t seed) {
+  return is_large_forecast(cut, options) ? forecast_with_engine(cut, options, seed)
+                                         : forecast_with_book(cut, options, seed);
+}
+
+void replace_hours(stations::PlantModel& model, const stations::WorkingHours& hours) {
+  model.calendar.hours = hours;
+  for (stations::OperatorCrew& crew : model.calendar.crews) crew.hours = {};
+  for (stations::Family& family : model.families) {
+    if (!family.staffing.hours.is_always) family.staffing.hours = {};
+  }
 }
 
 }  // namespace
@@ -85,8 +101,23 @@ Result<std::vector<ForecastLot>> run_forecast(const PlantCut& cut, const Forecas
   if (auto valid = validate_starts(cut.book.book(), options.starts); !valid) {
     return std::unexpected(valid.error());
   }
-  return is_large_forecast(cut, options) ? forecast_with_engine(cut, options, seed)
-                                         : forecast_with_book(cut, options, seed);
+  if (!has_calendar(cut.book.book().model)) {
+    if (!options.hours) return run_best_method(cut, options, seed);
+    return make_error(Errc::kInvalidArgument,
+                      "cannot change the hours of a running plant that has no calendar; add "
+                      "[fab.calendar] to the plant file, or omit --live");
+  }
+  dispatch::Book book = cut.book.book();
+  book.planned_model = std::make_shared<const stations::PlantModel>(book.model);
+  if (options.hours) replace_hours(book.model, *options.hours);
+  apply_allowance(book.model, seed);
+  const auto calendar =
+      std::make_shared<const stations::WorkCalendar>(calendar_of(book, main_hours(book.model)));
+  const bool has_shifts = needs_operators(book.model) && !calendar->is_continuous();
+  auto lots = run_best_method({dispatch::PlantBook(std::move(book)), cut.now_ms}, options, seed);
+  if (!lots || !has_shifts) return lots;
+  for (ForecastLot& lot : *lots) lot.calendar = calendar;
+  return lots;
 }
 
 std::vector<LotEstimate> compute_etas(std::span<const std::vector<ForecastLot>> futures) {
@@ -94,6 +125,7 @@ std::vector<LotEstimate> compute_etas(std::span<const std::vector<ForecastLot>> 
     LotEstimate outlook;
     std::size_t futures = 0;
     std::vector<PlantTime> finishes;
+    std::shared_ptr<const stations::WorkCalendar> calendar;
   };
   std::map<std::string, Seen> lots;
   for (const std::vector<ForecastLot>& future : futures) {
@@ -105,6 +137,7 @@ std::vector<LotEstimate> compute_etas(std::span<const std::vector<ForecastLot>> 
                       .due_ms = lot.due_ms,
                       .ready = std::nullopt};
       ++seen.futures;
+      seen.calendar = lot.calendar;
       if (lot.finished_ms) seen.finishes.push_back(*lot.finished_ms);
     }
   }
@@ -114,9 +147,12 @@ std::vector<LotEstimate> compute_etas(std::span<const std::vector<ForecastLot>> 
     if (seen.finishes.size() == futures.size()) {
       PlantTime sum = 0;
       for (const PlantTime finish : seen.finishes) sum += finish;
-      const auto [first, last] = std::ranges::minmax(seen.finishes);
-      seen.outlook.ready = {
-          .mean_ms = sum / std::ssize(seen.finishes), .first_ms = first, .last_ms = last};
+      std::ranges::sort(seen.finishes);
+      seen.outlook.ready = {.mean_ms = seen.calendar ? seen.finishes[futures.size() / 2]
+                                                     : sum / std::ssize(seen.finishes),
+                            .first_ms = seen.finishes.front(),
+                            .last_ms = seen.finishes.back(),
+                            .calendar = seen.calendar};
     }
     outlooks.push_back(std::move(seen.outlook));
   }

@@ -1,9 +1,10 @@
 /// Forecasts lot progress in a running plant by simulating forward from a snapshot, using the
 /// plant's dispatch rules. Each random seed produces one run; multiple runs show the effect of
-/// breakdowns.
+/// breakdowns and of the operators' pace.
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <span>
 #include <stop_token>
@@ -43,6 +44,8 @@ struct ForecastOptions {
   /// Number of jobs whose steps a large forecast records.
   std::uint64_t max_recorded_jobs = 5'000;
   bool needs_stockers = false;  ///< See needs_stockers().
+  /// Hours that replace those of the plant, its crews and its tools, except for tools with 24/7.
+  std::optional<stations::WorkingHours> hours = {};
 };
 
 struct ForecastLot {
@@ -57,6 +60,8 @@ struct ForecastLot {
   std::uint32_t moves = 0;            ///< Number of steps that tools completed during the run.
   stations::PlantTime queued_ms = 0;  ///< Time in tool queues, without transfers and timed waits.
   stations::PlantTime on_tool_ms = 0;
+  /// The working hours of the plant; null if it has none.
+  std::shared_ptr<const stations::WorkCalendar> calendar = {};
 };
 
 /// Number of steps from which a forecast is too slow on the plant book.
@@ -89,9 +94,11 @@ struct LotEstimate {
   stations::PlantTime released_ms = 0;
   stations::PlantTime due_ms = 0;
   struct Ready {
+    /// With working hours, the median of the runs, because their mean could fall on a Sunday.
     stations::PlantTime mean_ms = 0;
     stations::PlantTime first_ms = 0;
     stations::PlantTime last_ms = 0;
+    std::shared_ptr<const stations::WorkCalendar> calendar = {};  ///< As in ForecastLot.
   };
   std::optional<Ready> ready;  ///< The ETA; unset if the lot fails to finish in at least one run.
 };

@@ -74,10 +74,12 @@ OfflinePlant::OfflinePlant(const PlanOptions& options) : book_(options.model, op
   // Plans that the first release can make keep its results.
   if (options.policy == dispatch::Policy::kPlannedClock ||
       stations::has_process_rules(options.model) || needs_operators(options.model) ||
+      stations::has_planning_fields(options.model) ||
       stations::exceeds_legacy_limits(options.model)) {
     book_.apply(dispatch::UseLevel{kNewestLevel}, 0);
   }
   book_ = with_simulated_operators(book_);
+  operators_ = SimulatedOperators(book_.book(), 0);
   for (const stations::Station& station : options.model.stations) {
     const stations::StationModel model = stations::station_model(book_.book().model, station);
     if (model.family.kind == stations::EquipmentKind::kTransferController) {
@@ -147,19 +149,39 @@ std::vector<stations::EquipmentEvent> OfflinePlant::advance_stations(
   return completed;
 }
 
+std::vector<stations::EquipmentEvent> OfflinePlant::unload(
+    std::vector<stations::EquipmentEvent> completed) {
+  for (stations::EquipmentEvent& event : completed) {
+    const dispatch::Order& order = book_.book().orders.at(running_.at(event.job.key));
+    const PlantTime out_ms = operators_.unload(book_.book(), order, now_ms_, now_ms_);
+    if (out_ms > now_ms_) event.status.completed_ms = out_ms;
+    unloads_.emplace(out_ms, std::move(event));
+  }
+  completed.clear();
+  while (!unloads_.empty() && unloads_.begin()->first <= now_ms_) {
+    completed.push_back(std::move(unloads_.extract(unloads_.begin()).mapped()));
+  }
+  return completed;
+}
+
 Result<bool> OfflinePlant::next(std::optional<PlantTime> until_ms) {
   std::optional<PlantTime> at = book_.next_tick();
   const auto consider = [&at](std::optional<PlantTime> event) {
     if (event && (!at || *event < *at)) at = event;
   };
   consider(until_ms);
+  consider(operators_.next_event());
+  if (!unloads_.empty()) consider(unloads_.begin()->first);
+  // A long shutdown does not mean that the lots are blocked.
+  if (const auto next = operators_.next_event(); next > now_ms_ + stations::kPlantWeek)
+    worked_ms_ = *next;
   for (const Agenda* agenda : {&machine_events_, &fleet_events_, &sign_offs_, &track_outs_})
     consider(agenda->next_ms());
   for (const std::string& name : on_blocks_) consider(machines_.at(name).next_area(now_ms_));
   if (!at) return false;
   now_ms_ = std::max(now_ms_, *at);
   std::vector<Command> changes;
-  const std::vector<stations::EquipmentEvent> completed = advance_stations(changes);
+  const std::vector<stations::EquipmentEvent> completed = unload(advance_stations(changes));
   free_blocks();
   // Stations that are down come first: no order goes there.
   if (changes.empty() && completed.empty()) changes.push_back(dispatch::Tick{});
@@ -169,6 +191,9 @@ Result<bool> OfflinePlant::next(std::optional<PlantTime> until_ms) {
   if (!completed.empty()) worked_ms_ = now_ms_;
   for (const stations::EquipmentEvent& event : completed) {
     if (auto done = complete(event); !done) return std::unexpected(done.error());
+  }
+  if (operators_.advance(now_ms_)) {
+    if (const auto told = command(dispatch::Tick{}); !told) return std::unexpected(told.error());
   }
   if (auto departed = let_depart(); !departed) return std::unexpected(departed.error());
   return true;
@@ -226,6 +251,10 @@ Result<void> OfflinePlant::carry_out(const std::vector<dispatch::Order>& orders)
     if (!book_.book().orders.contains(order.id)) continue;  // The order has been recalled.
     if (!way_.ask(order.id, stations::blocks_of(order.move.way)))
       continue;  // it departs when others have left
+    if (!operators_.load(book_.book(), order, now_ms_)) {
+      departing_.push_back(order.id);
+      continue;
+    }
     const auto started = start(order);
     if (!started) return std::unexpected(started.error());
     if (*started) continue;
@@ -281,9 +310,13 @@ Result<void> OfflinePlant::let_depart() {
       continue;
     }
     if (runs(waiting)) continue;  // it was under way already when this plant began
-    const auto started = start(book_.book().orders.at(waiting));
+    const dispatch::Order& order = book_.book().orders.at(waiting);
+    const auto machine = machines_.find(order.station);
+    const bool is_down = machine != machines_.end() && machine->second.outage();
+    const auto started =
+        is_down || operators_.load(book_.book(), order, now_ms_) ? start(order) : false;
     if (!started) return std::unexpected(started.error());
-    if (!*started) departing_.push_back(waiting);  // it has broken down meanwhile
+    if (!*started) departing_.push_back(waiting);  // The station is down, or no operator is free.
   }
   return {};
 }

@@ -12,6 +12,7 @@
 #include "platform/base/result.h"
 #include "services/clients/transport/blocks/right_of_way.h"
 #include "services/planning/forecast/agenda.h"
+#include "services/planning/forecast/simulated_operators.h"
 #include "services/plant_book/plant_book.h"
 #include "services/plant_book/report.h"
 #include "stations/simulated/fleet.h"
@@ -58,7 +59,7 @@ struct PlantCut {
 };
 
 /// The plant of run_plan(), step by step. PMs are signed off after their planned length, and manual
-/// tools run like connected ones (simulated_operators.h).
+/// tools run like connected ones during working hours (simulated_operators.h).
 class OfflinePlant {
  public:
   explicit OfflinePlant(const PlanOptions& options);
@@ -111,6 +112,8 @@ class OfflinePlant {
   /// Advances the stations whose events are due. Returns their completed jobs, and adds their
   /// other reports to `changes`.
   std::vector<stations::EquipmentEvent> advance_stations(std::vector<dispatch::Command>& changes);
+  /// Returns the completed jobs that are out of their tools by now, and keeps the others.
+  std::vector<stations::EquipmentEvent> unload(std::vector<stations::EquipmentEvent> completed);
   void plan_sign_offs(const dispatch::ChangedRows& changed);
   /// The move that runs at a vehicle; null: none, or one over no blocks.
   const dispatch::Order* move_of(const stations::Machine& vehicle) const;
@@ -130,6 +133,9 @@ class OfflinePlant {
   Agenda fleet_events_;
   Agenda sign_offs_;
   Agenda track_outs_;  ///< Keyed by lot.
+  SimulatedOperators operators_;
+  /// Completed jobs, by the time at which they are unloaded.
+  std::multimap<stations::PlantTime, stations::EquipmentEvent> unloads_;
   stations::PlantTime now_ms_ = 0;
   stations::PlantTime worked_ms_ = 0;  ///< when a job completed last
   Watcher watcher_;

@@ -6,6 +6,7 @@
 #include "services/planning/forecast/forecast.h"
 #include "services/planning/forecast/simulated_operators.h"
 #include "services/plant_book/dispatching/plant_omissions.h"
+#include "stations/model/staffing.h"
 
 namespace cohort::services::planning {
 namespace {
@@ -27,6 +28,19 @@ bool has_batch_dedication(const dispatch::Book& book) {
   return false;
 }
 
+void add_staffing_omissions(const stations::PlantModel& model,
+                            std::vector<std::string>& omissions) {
+  if (!has_calendar(model)) {
+    omissions.emplace_back("waiting for operators, including nights and weekends");
+  } else if (model.calendar.crews.empty()) {
+    omissions.emplace_back("waiting for a free operator");
+  }
+  const std::vector<const stations::Recipe*> overlong = find_overlong_recipes(model);
+  if (overlong.empty()) return;
+  omissions.push_back("attendance of recipes that are longer than any shift, such as " +
+                      overlong.front()->name);
+}
+
 }  // namespace
 
 std::vector<std::string> forecast_omissions(const PlantCut& cut, const ForecastOptions& options) {
@@ -37,7 +51,7 @@ std::vector<std::string> forecast_omissions(const PlantCut& cut, const ForecastO
   const auto add = [&omissions](const char* feature, bool is_used) {
     if (is_used) omissions.emplace_back(feature);
   };
-  add("waiting for operators, including nights and weekends", needs_operators(model));
+  if (needs_operators(model)) add_staffing_omissions(model, omissions);
   const bool has_zones =
       any_of(model.routes, [](const auto& route) { return !route.queue_limits.empty(); });
   add("queue-time limits at hand-loaded tools", has_zones && needs_operators(model));

@@ -51,7 +51,10 @@ stations::Tooling PlantCut::tooling_before_jobs(const dispatch::BookStation& sta
 }
 
 OfflinePlant::OfflinePlant(const PlantCut& cut)
-    : book_(with_simulated_operators(cut.book)), now_ms_(cut.now_ms), worked_ms_(cut.now_ms) {}
+    : book_(with_simulated_operators(cut.book)),
+      operators_(book_.book(), cut.now_ms),
+      now_ms_(cut.now_ms),
+      worked_ms_(cut.now_ms) {}
 
 Result<OfflinePlant> OfflinePlant::go_on(const PlantCut& cut, std::uint64_t seed) {
   OfflinePlant plant(cut);
@@ -98,13 +101,17 @@ void OfflinePlant::take_station(const dispatch::BookStation& station, stations::
 
 void OfflinePlant::plan_track_outs(const dispatch::Order& order) {
   const dispatch::Book& book = book_.book();
+  std::map<PlantTime, PlantTime> out_times;  // The lots of a batch share an operator.
   for (const std::string& name : order.lots) {
     const dispatch::OpenStep& open = book.manual.open_steps.at(name);
     const stations::Recipe& recipe = book.recipe_of(book.active.at(name));
     const stations::Family& family = book.model.families[recipe.family];
     const PlantTime due_ms =
         open.started_ms + family.load_ms + recipe.process_ms + family.unload_ms;
-    track_outs_.set(name, std::max(now_ms_, open.ended_ms.value_or(due_ms)));
+    const auto [out, is_new] =
+        out_times.try_emplace(std::max(now_ms_, open.ended_ms.value_or(due_ms)));
+    if (is_new) out->second = operators_.unload(book, order, out->first, now_ms_);
+    track_outs_.set(name, out->second);
   }
 }
 

@@ -11,6 +11,7 @@ cohort_add_library(plant_sheets LAYER plant_sheets COLD
           columns.cpp columns.h converter.cpp converter.h flow.h flow_reader.cpp flow_reader.h
           flow_sheet.cpp flow_sheet.h measurement_reader.cpp measurement_reader.h plant_tables.cpp plant_tables.h
           plant_template.cpp plant_template.h plant_text.cpp plant_text.h recipes.cpp recipes.h route_reader.cpp route_reader.h sheet_finder.cpp sheet_finder.h
+          calendar_sheet.cpp calendar_sheet.h
           sheet_options.h tool_list.cpp tool_list.h
   DEPS base sheet_names table_reader plant_model fab_config
   EXTERNAL fmt::fmt)

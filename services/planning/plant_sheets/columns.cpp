@@ -13,15 +13,17 @@
 namespace cohort::services::sheets {
 namespace {
 
-constexpr std::array<std::string_view, 6> kKindNames{"routes",   "tools", "measurements",
-                                                     "products", "wip",   "unused"};
-constexpr std::array<std::string_view, 32> kColumnNames{
-    "Route",        "Op",           "Sequence",  "Module",    "Tool",    "Recipe",
-    "Title",        "Instructions", "Time",      "Material",  "Mask",    "MaxWaitBefore",
-    "MaxWaitSince", "MaxWaitAfter", "Parameter", "Unit",      "LSL",     "Target",
-    "USL",          "Tolerance",    "Spec",      "Wafers",    "Sites",   "Group",
-    "Room",         "Quantity",     "MaxLots",   "Interface", "Product", "WeeklyLots",
-    "Lot",          "Unused"};
+constexpr std::array<std::string_view, 7> kKindNames{
+    "routes", "tools", "measurements", "products", "calendar", "wip", "unused"};
+constexpr std::array<std::string_view, 43> kColumnNames{
+    "Route",        "Op",           "Sequence",    "Module",      "Tool",       "Recipe",
+    "Title",        "Instructions", "Time",        "Material",    "Mask",       "MaxWaitBefore",
+    "MaxWaitSince", "MaxWaitAfter", "Parameter",   "Unit",        "LSL",        "Target",
+    "USL",          "Tolerance",    "Spec",        "Wafers",      "Sites",      "Group",
+    "Room",         "Quantity",     "MaxLots",     "Interface",   "Product",    "WeeklyLots",
+    "Lot",          "Hours",        "HoursPerDay", "DaysPerWeek", "Attendance", "LoadTime",
+    "UnloadTime",   "Crew",         "People",      "Holiday",     "Until",      "TimeZone",
+    "Unused"};
 static_assert(kColumnNames.size() == static_cast<std::size_t>(Column::kUnused) + 1);
 
 /// A column and its headings in compact() form, best first. Earlier entries choose first.
@@ -100,12 +102,25 @@ Schema make_schema(SheetKind kind) {
             {kRoom, "room area bay location"},
             {kQuantity, "quantity qty count numberoftools"},
             {kMaxLots, "maxlots lotsperbatch lotsperrun batchlots batchsizelots maxbatchlots"},
-            {kInterface, "interface hostlink connection"}};
+            {kInterface, "interface hostlink connection"},
+            {kHours, "workinghours"},
+            {kHoursPerDay, "hoursperday workinghoursperday"},
+            {kDaysPerWeek, "daysperweek workingdaysperweek"},
+            {kAttendance, "attendance"},
+            {kCrew, "crew"},
+            {kLoadTime, "loadtime"},
+            {kUnloadTime, "unloadtime"}};
+  }
+  if (kind == SheetKind::kCalendar) {
+    return {{kHours, "workinghours hours"},          {kCrew, "crew"},
+            {kPeople, "people operators headcount"}, {kHoliday, "holiday holidays closedfrom"},
+            {kUntil, "until closeduntil"},           {kTimeZone, "timezone"}};
   }
   if (kind == SheetKind::kProducts) {
     return {{kProduct, "product productname lottype part device"},
             {kRoute, kRouteHeadings},
-            {kWeeklyLots, "weeklylots lotsperweek lotsweek"}};
+            {kWeeklyLots, "weeklylots lotsperweek lotsweek"},
+            {kWafers, "wafersperlot lotsize"}};
   }
   if (kind == SheetKind::kWip) {
     return {{kLot, "lot lotid lotno lotnumber lotname"},
@@ -124,10 +139,10 @@ Schema make_schema(SheetKind kind) {
 }
 
 const Schema& schema_of(SheetKind kind) {
-  static const std::array<Schema, 5> schemas{
-      make_schema(SheetKind::kRoutes), make_schema(SheetKind::kTools),
+  static const std::array<Schema, 6> schemas{
+      make_schema(SheetKind::kRoutes),       make_schema(SheetKind::kTools),
       make_schema(SheetKind::kMeasurements), make_schema(SheetKind::kProducts),
-      make_schema(SheetKind::kWip)};
+      make_schema(SheetKind::kCalendar),     make_schema(SheetKind::kWip)};
   return schemas.at(static_cast<std::size_t>(kind));
 }
 
@@ -277,7 +292,7 @@ std::vector<Setting> parse_column_settings(const std::vector<std::string>& texts
         value.empty() == example.contains('=')) {
       log.error(
           fmt::format("{0} '{1}' is invalid; write it like {0} {2}, starting with routes, tools, "
-                      "measurements or products",
+                      "measurements, products or calendar",
                       option, table::excerpt(text), example));
       continue;
     }
@@ -304,7 +319,8 @@ std::string_view name_of(Column column) {
 
 bool is_duration(Column column) {
   return column == Column::kTime || column == Column::kMaxWaitBefore ||
-         column == Column::kMaxWaitAfter;
+         column == Column::kMaxWaitAfter || column == Column::kLoadTime ||
+         column == Column::kUnloadTime;
 }
 
 std::vector<std::string> words_of(std::string_view text) {
@@ -382,7 +398,7 @@ Settings::Settings(const SheetOptions& options, ConversionLog& log)
     }
     log.error(
         fmt::format("--sheet '{}' is invalid; write it like --sheet routes=flow.csv, starting "
-                    "with routes, tools, measurements, products or unused",
+                    "with routes, tools, measurements, products, calendar or unused",
                     table::excerpt(text)));
   }
   for (const Setting& unit : units) {
@@ -464,6 +480,7 @@ std::vector<Column> missing_columns(const ColumnMap& found, SheetKind kind,
   std::vector<Column> required{Column::kTool};
   if (kind == SheetKind::kMeasurements) required = {Column::kOp, Column::kParameter};
   if (kind == SheetKind::kProducts) required = {Column::kProduct};
+  if (kind == SheetKind::kCalendar) required = {};
   if (kind == SheetKind::kWip) required = {Column::kLot};
   std::erase_if(required, [&](Column column) {
     return found.contains(column) || find_setting(settings.defaults, kind, column) != nullptr;

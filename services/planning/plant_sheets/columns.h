@@ -18,7 +18,15 @@
 namespace cohort::services::sheets {
 
 /// A WIP sheet is only recognized; `cohort lots import` reads it.
-enum class SheetKind : std::uint8_t { kRoutes, kTools, kMeasurements, kProducts, kWip, kUnused };
+enum class SheetKind : std::uint8_t {
+  kRoutes,
+  kTools,
+  kMeasurements,
+  kProducts,
+  kCalendar,
+  kWip,
+  kUnused
+};
 
 enum class Column : std::uint8_t {
   kRoute,
@@ -52,6 +60,17 @@ enum class Column : std::uint8_t {
   kProduct,
   kWeeklyLots,
   kLot,
+  kHours,
+  kHoursPerDay,
+  kDaysPerWeek,
+  kAttendance,
+  kLoadTime,
+  kUnloadTime,
+  kCrew,
+  kPeople,
+  kHoliday,
+  kUntil,
+  kTimeZone,
   kUnused,
 };
 

@@ -1,12 +1,14 @@
 /// What the sheets say about a line, with valid names. Private to this library.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "services/planning/plant_sheets/plant_text.h"
 #include "stations/model/step_spec.h"
 
 namespace cohort::services::sheets {
@@ -20,6 +22,7 @@ struct FlowTool {
   std::optional<std::string> room = {};
   std::optional<int> max_lots = {};
   bool only_measures = false;
+  std::vector<TableKey> staffing = {};  ///< Keys of the tool's family.
 };
 
 struct FlowRecipe {
@@ -68,6 +71,14 @@ struct FlowProduct {
   std::string name;
   std::string route;
   std::optional<int> weekly_lots = {};
+  std::vector<TableKey> lot_size = {};
+};
+
+struct FlowCalendar {
+  std::vector<TableKey> keys = {};  ///< Keys of [fab.calendar].
+  std::map<std::string, std::vector<TableKey>> crews = {};
+  std::string time_zone = {};
+  bool lists_crews = false;  ///< True if crews that are not in the sheets are to be removed.
 };
 
 struct Flow {
@@ -75,6 +86,7 @@ struct Flow {
   std::vector<FlowRecipe> recipes;
   std::vector<FlowRoute> routes;
   std::vector<FlowProduct> products;
+  FlowCalendar calendar;
 };
 
 }  // namespace cohort::services::sheets

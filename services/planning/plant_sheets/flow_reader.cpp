@@ -7,6 +7,7 @@
 #include <cmath>
 #include <map>
 
+#include "services/planning/plant_sheets/calendar_sheet.h"
 #include "services/planning/plant_sheets/measurement_reader.h"
 #include "services/planning/plant_sheets/recipes.h"
 #include "services/planning/plant_sheets/route_reader.h"
@@ -60,7 +61,8 @@ void read_product_sheet(const FlowSheet& sheet, Flow& flow) {
       return sheet.error(row, Column::kProduct,
                          fmt::format("a plant has at most {} products", flow.products.size()));
     } else {
-      flow.products.push_back({name, route->name, read_weekly_lots(sheet, row)});
+      flow.products.push_back(
+          {name, route->name, read_weekly_lots(sheet, row), read_lot_size(sheet, row)});
     }
   }
 }
@@ -184,6 +186,7 @@ std::optional<Flow> read_flow(const SheetFiles& files, const SheetOptions& optio
     if (sheet.kind() == SheetKind::kMeasurements) read_measurement_sheet(sheet, flow.routes);
     if (sheet.kind() == SheetKind::kProducts) read_product_sheet(sheet, flow);
   }
+  flow.calendar = read_calendar(sheets);
   log.flush_rows();
   if (log.has_errors()) return std::nullopt;
   flow.recipes = assign_recipes(flow.routes, log);

@@ -15,6 +15,7 @@ constexpr std::string_view kStationList = "stations";
 constexpr std::string_view kFamilyList = "fab.families";
 constexpr std::string_view kRecipeList = "fab.recipes";
 constexpr std::string_view kRouteList = "fab.routes";
+constexpr std::string_view kCrewList = "fab.crews";
 constexpr std::string_view kProductList = "fab.products";
 
 /// Twelve digits hide the rounding errors of a tolerance or a unit conversion.
@@ -121,8 +122,10 @@ class FlowWriter {
       std::vector<TableKey> keys{{"route", toml_string(product.route)}};
       if (product.weekly_lots)
         keys.push_back({"weekly_lots", std::to_string(*product.weekly_lots)});
+      keys.insert(keys.end(), product.lot_size.begin(), product.lot_size.end());
       update(kProductList, product.name, keys);
     }
+    write_calendar();
     remove_empty_families();
   }
 
@@ -245,12 +248,39 @@ class FlowWriter {
     return only_measures ? "\"metrology\"" : "\"process\"";
   }
 
+  void add_staffing(const ToolFamily& family, std::vector<TableKey>& keys) {
+    const FlowTool* first = nullptr;
+    for (const FlowTool* const tool : family.tools) {
+      if (tool->staffing.empty()) continue;
+      if (first == nullptr) first = tool;
+      if (tool->staffing == first->staffing) continue;
+      log_.error(fmt::format(
+          "tools {} and {} share a group or an operation, so they need the same hours, attendance, "
+          "crew and load times",
+          first->name, tool->name));
+    }
+    if (first != nullptr) keys.insert(keys.end(), first->staffing.begin(), first->staffing.end());
+  }
+
+  void write_calendar() {
+    const FlowCalendar& calendar = flow_.calendar;
+    if (!calendar.time_zone.empty())
+      text_.set("plant", {{"time_zone", toml_string(calendar.time_zone)}});
+    if (!calendar.keys.empty()) text_.set("fab.calendar", calendar.keys);
+    for (const std::string& name : text_.marked_names(kCrewList)) {
+      if ((calendar.lists_crews || prunes_) && !calendar.crews.contains(name))
+        text_.remove(kCrewList, name);
+    }
+    for (const auto& [name, keys] : calendar.crews) update(kCrewList, name, keys);
+  }
+
   void write_families() {
     for (const ToolFamily& family : families_) {
       const std::optional<std::string> room = family.room();
       std::vector<TableKey> keys{{"kind", choose_kind(family), true}};
       if (room) keys.push_back({"area", toml_string(*room)});
       if (const auto lots = family.max_lots()) keys.push_back({"max_lots", std::to_string(*lots)});
+      add_staffing(family, keys);
       update(kFamilyList, family.name, keys);
       for (const FlowTool* const tool : family.tools) {
         if (!tool->room || tool->room == room) continue;

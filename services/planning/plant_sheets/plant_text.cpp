@@ -200,7 +200,20 @@ bool PlantText::update(std::string_view list, std::string_view name,
   const bool is_new = !known;
   const auto table = known ? *known : add(list, name);
   if (!table->header.after.contains(kSheetMark)) return false;
-  std::vector<Statement>& statements = table->statements;
+  set_keys(*table, keys, is_new);
+  return true;
+}
+
+void PlantText::set(std::string_view path, const std::vector<TableKey>& keys) {
+  auto table = std::ranges::find(tables_, path, &Table::path);
+  if (table == tables_.end()) {
+    table = tables_.insert(table, {std::string(path), {"\n", fmt::format("[{}]", path), "\n"}});
+  }
+  set_keys(*table, keys, /*is_new=*/false);
+}
+
+void PlantText::set_keys(Table& table, const std::vector<TableKey>& keys, bool is_new) {
+  std::vector<Statement>& statements = table.statements;
   for (const TableKey& key : keys) {
     if (key.is_initial && !is_new) continue;
     const std::string code = key.value ? key.name + " = " + *key.value : "";
@@ -211,7 +224,6 @@ bool PlantText::update(std::string_view list, std::string_view name,
       found->code = code;
     }
   }
-  return true;
 }
 
 void PlantText::remove(std::string_view list, std::string_view name) {

@@ -22,6 +22,7 @@ struct TableKey {
   std::string name;
   std::optional<std::string> value;  ///< In TOML syntax. Unset to remove the key.
   bool is_initial = false;           ///< True to write the key only into a new table.
+  bool operator==(const TableKey&) const = default;
 };
 
 /// A valid TOML document as a list of tables and statements, with all comments and spacing. Tables
@@ -44,6 +45,8 @@ class PlantText {
   /// Sets the keys of a marked table, or adds the table. Returns false, and changes nothing, if
   /// the table exists without the mark.
   bool update(std::string_view list, std::string_view name, const std::vector<TableKey>& keys);
+  /// Sets the keys of a table that is not in a list, such as "fab.calendar", or adds the table.
+  void set(std::string_view path, const std::vector<TableKey>& keys);
   /// Removes a table and its subtables, except for the comments above it.
   void remove(std::string_view list, std::string_view name);
 
@@ -68,6 +71,7 @@ class PlantText {
   std::optional<Tables::iterator> find(std::string_view list, std::string_view name) const;
   /// Returns the position that follows a table's subtables.
   Tables::const_iterator end_of(Tables::const_iterator table) const;
+  static void set_keys(Table& table, const std::vector<TableKey>& keys, bool is_new);
   Tables::iterator add(std::string_view list, std::string_view name);
 
   Tables tables_;

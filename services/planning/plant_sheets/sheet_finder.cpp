@@ -95,6 +95,7 @@ std::optional<SheetKind> kind_from_title(std::string_view title) {
           {"route", "routes", "flow", "flows", "traveler", "traveller", "runsheet"});
   suggest(SheetKind::kTools, {"tool", "tools", "toolset", "equipment", "machines"});
   suggest(SheetKind::kMeasurements, {"measurements", "specs", "limits", "spc", "metrology"});
+  suggest(SheetKind::kCalendar, {"calendar", "shifts", "crews", "holidays"});
   suggest(SheetKind::kWip, {"wip"});
   return kinds.size() == 1 ? std::optional(kinds.front()) : std::nullopt;
 }
@@ -280,10 +281,10 @@ std::optional<OpenedSheet> open_source(const SheetSource& source, bool is_only_s
   if (!kind) opened = open_by_headings(source, settings);
   if (opened) kind = opened->kind;
   if (!kind) {
-    log.warn(
-        fmt::format("{0}: not used, because its headings are not recognized; add --sheet "
-                    "'KIND={1}', where KIND is routes, tools, measurements, products or unused",
-                    source.name(), source.title));
+    log.warn(fmt::format(
+        "{0}: not used, because its headings are not recognized; add --sheet "
+        "'KIND={1}', where KIND is routes, tools, measurements, products, calendar or unused",
+        source.name(), source.title));
   } else if (*kind == SheetKind::kWip) {
     log.note(source.name() + ": not used here; load its lots with `cohort lots import`");
   } else if (*kind == SheetKind::kUnused ||

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "services/planning/plant_sheets/calendar_sheet.h"
 #include "stations/model/check.h"
 #include "stations/model/limits.h"
 #include "stations/model/similar_names.h"
@@ -105,6 +106,7 @@ void ToolList::read_row(const FlowSheet& sheet, const table::Row& row) {
     if (!lots) log.note_row(sheet.name(), row.line, "MaxLots is 1 by default");
     tool.max_lots = lots.value_or(1);
   }
+  tool.staffing = read_staffing(sheet, row);
   const std::string link = compact(sheet.text(row, Column::kInterface));
   if (!table::is_one_of(link, {"", "manual", "no"})) {
     log.note_row(sheet.name(), row.line,

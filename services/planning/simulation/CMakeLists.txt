@@ -4,7 +4,7 @@ cohort_add_library(dispatcher LAYER services HOT
   DEPS base dispatch_rules)
 
 cohort_add_library(simulation LAYER services HOT
-  SOURCES crews.h cycle_time_histogram.cpp cycle_time_histogram.h draws.h engine.cpp engine.h engine_downtime.cpp engine_result.cpp engine_script.cpp plant_script.h engine_setup.cpp event_queue.h fab_lots.cpp fab_lots.h lot_ledger.h release_streams.h result.h step_plan.cpp step_plan.h summary.cpp summary.h tool_activity.h
+  SOURCES crews.h cycle_time_histogram.cpp cycle_time_histogram.h draws.h engine.cpp engine.h engine_downtime.cpp engine_result.cpp engine_script.cpp plant_script.h engine_setup.cpp engine_shifts.cpp event_queue.h fab_lots.cpp fab_lots.h lot_ledger.h release_streams.h result.h step_plan.cpp step_plan.h summary.cpp summary.h tool_activity.h
   DEPS base dispatch_rules dispatcher
   EXTERNAL fmt::fmt)
 

@@ -104,6 +104,9 @@ void Engine::release(std::uint32_t type) {
   ++result_.types[type].released;
   const Ms evenly = releases_.evenly(type);
   const std::uint32_t id = lots_.add(releases_.release(type, now_), now_);
+  if (!shift_needs_.empty() && fab_->lots[type].is_due_in_working_time) {
+    lots_[id].due = due_in_working_time(fab_->lots[type]);
+  }
   if (const auto next = releases_.plan(type)) events_.push(*next, kLotStart, type);
   dispatcher_.on_lot_released(id, evenly);
   const std::uint32_t first = next_performed(id, fab_->routes[fab_->lots[type].route].first);
@@ -309,8 +312,12 @@ Ms Engine::completion(std::uint32_t id, const StepPlan& step, Ms changeover,
   if (step.needs_operator) {
     // Loading and setup require an operator now. An operator is reserved separately for unloading.
     const ToolGroup& group = fab_->groups[step.group];
-    const Ms begins = crews_.begin(group.loaders, now_, group.load + changeover);
-    return up + begins - now_ + changeover + process - group.unload;
+    if (group.attendance == Attendance::kHandsOn) {
+      lots_[tool.lots].is_unloaded = true;
+      return up + reserve_crew(group.loaders, step.group, now_, changeover + process);
+    }
+    const Ms loading = reserve_crew(group.loaders, step.group, now_, group.load + changeover);
+    return up + loading + process - group.load - group.unload;
   }
   if (tool.capacity == 1) return up + changeover + process;
   // If a lot enters while the tool is being set up for the previous lot, it waits inside the tool.
@@ -360,8 +367,7 @@ void Engine::unload(std::uint32_t id) {
   const Tool& tool = tools_[lot.tool];
   const ToolGroup& group = fab_->groups[tool.group];
   lot.is_unloaded = true;
-  const Ms begins = crews_.begin(group.loaders, now_, group.unload);
-  lot.completes = tool.up_time(now_) + begins - now_ + group.unload;
+  lot.completes = tool.up_time(now_) + reserve_crew(group.loaders, tool.group, now_, group.unload);
   events_.push(lot.completes + tool.lost, kBatchCompletion, id);
 }
 

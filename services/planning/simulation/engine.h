@@ -44,6 +44,9 @@ class Engine {
   /// Requires: the fab comes from forecast_fab_of(), and the script outlives the engine.
   Engine(const Fab& fab, const RunOptions& options, const StartingState& state,
          PlantScript& script);
+  /// The dispatcher calls back into the engine.
+  Engine(const Engine&) = delete;
+  Engine& operator=(const Engine&) = delete;
 
   /// Advances to the given day or the end of the run, whichever is earlier.
   /// Errors: kLimit if WIP exceeds the limit; the text names the group with the longest queue.
@@ -145,11 +148,18 @@ class Engine {
 
   void begin_downtime(std::uint32_t tool, Ms length, Ms GroupResult::* cause);
   void pause(std::uint32_t tool, Ms length);
-  void end_shift(std::uint16_t group);
   void break_down(std::uint32_t tool);
   void lose_lots(std::uint32_t tool);
   void maintenance_due(std::uint32_t tool, Ms length);
   void begin_maintenance(std::uint32_t tool);
+
+  void plan_shifts();
+  bool fits_shift(std::uint32_t step);
+  void end_shift(std::uint16_t group);
+  void run_unattended(std::uint32_t tool, Ms length);
+  /// Reserves a worker from `from` on. Returns the group's working time until the task ends.
+  Ms reserve_crew(CrewSet crews, std::uint16_t group, Ms from, Ms length);
+  Ms due_in_working_time(const LotType& type) const;
 
   void end_warm_up();
   void record_completion(const Lot& lot);
@@ -182,6 +192,13 @@ class Engine {
   std::vector<Dispatcher::Waits> waits_before_;
   LotFlow warm_up_flow_;
   std::uint64_t finished_ = 0;
+  std::vector<WorkCalendar> calendars_;  ///< One per tool group.
+  /// What each step needs of its group's shifts. Empty if the fab works around the clock.
+  struct ShiftNeed {
+    Ms attended = 0;       ///< Working time that must be left at the start; zero if none.
+    bool runs_on = false;  ///< True if the job continues after hours.
+  };
+  std::vector<ShiftNeed> shift_needs_;
 };
 
 }  // namespace cohort::services::simulation

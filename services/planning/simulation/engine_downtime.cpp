@@ -12,7 +12,7 @@ void Engine::begin_downtime(std::uint32_t id, Ms length, Ms GroupResult::* cause
   Tool& tool = tools_[id];
   const Ms from = std::max(now_, tool.down_until);
   const CrewSet repairers = fab_->groups[tool.group].repairers;
-  if (repairers != 0) length += crews_.begin(repairers, from, length) - from;
+  if (repairers != 0) length = reserve_crew(repairers, tool.group, from, length);
   result_.groups[tool.group].*cause += result_.measured(from, from + length);
   pause(id, length);
   execute(dispatcher_.next_start(now_));
@@ -30,17 +30,6 @@ void Engine::pause(std::uint32_t id, Ms length) {
   dispatcher_.set_tool_up(id, false);
 }
 
-void Engine::end_shift(std::uint16_t number) {
-  const ToolGroup& group = fab_->groups[number];
-  const Ms next_shift = group.shifts.after(now_, 0);
-  events_.push(next_shift + group.shifts.per_day, kShiftEnd, number);
-  if (next_shift == now_) return;  // The group works through this night.
-  for (std::uint32_t place = 0; place < group.tools; ++place) {
-    pause(dispatcher_.first_tool(number) + place, next_shift - now_);
-  }
-  execute(dispatcher_.next_start(now_));
-}
-
 void Engine::break_down(std::uint32_t id) {
   Tool& tool = tools_[id];
   const Breakdowns& breakdowns = fab_->groups[tool.group].breakdowns;
@@ -50,8 +39,9 @@ void Engine::break_down(std::uint32_t id) {
                  &GroupResult::repairs);
   if (has_lots && tool.inside == 0 && tool.maintenance > 0) begin_maintenance(id);
   const Ms next = draw(tool.breakdowns, {breakdowns.between, breakdowns.between_half_width});
-  const Shifts& shifts = fab_->groups[tool.group].shifts;
-  events_.push(shifts.after(now_, tool.down_until - now_ + next), kToolBreakdown, id);
+  const WorkCalendar& calendar = calendars_[tool.group];
+  events_.push(calendar.next_open(calendar.after(now_, tool.down_until - now_ + next)),
+               kToolBreakdown, id);
 }
 
 /// Scraps the lots in the tool, so that the tool is empty after the repair.

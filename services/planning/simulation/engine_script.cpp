@@ -45,7 +45,7 @@ void Engine::restore_tool(std::uint32_t id, const StartingState::Tool& given) {
     tool.capacity = 0;
     dispatcher_.set_tool_up(id, false);
   }
-  if (given.down_for > 0) pause(id, given.down_for);
+  if (given.down_for > 0) pause(id, calendars_[tool.group].worked(0, given.down_for));
 
   const std::vector<Maintenance>& plans = fab_->groups[tool.group].maintenance;
   tool.counters = static_cast<std::uint32_t>(counters_.size());

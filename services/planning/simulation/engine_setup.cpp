@@ -46,6 +46,7 @@ Engine::Engine(const Fab& fab, const RunOptions& options, PlantScript* script)
   result_.groups.resize(fab.groups.size());
   if (options.rule.releases != ReleaseRule::kAtOnce) admission_.emplace(fab, options.rule);
   always_dispatches_ = is_live_ || admission_ || dispatcher_.uses_lookahead();
+  plan_shifts();
   plan_tools();
   deferred_pm_.resize(tools_.size());
 }
@@ -66,7 +67,11 @@ void Engine::plan_tools() {
   for (std::uint16_t number = 0; number < fab_->group_count(); ++number) {
     const ToolGroup& group = fab_->groups[number];
     batch_rngs_.emplace_back(mix64(batches + number));
-    if (!group.shifts.is_continuous()) events_.push(group.shifts.per_day, kShiftEnd, number);
+    const WorkCalendar& calendar = calendars_[number];
+    if (!calendar.is_continuous()) {
+      events_.push(calendar.next_open(0) > 0 ? 0 : calendar.shift_from(0).end_ms, kShiftEnd,
+                   number);
+    }
     const auto original_tools = static_cast<std::uint64_t>(group.tools - group.added_tools);
     for (std::uint16_t place = 0; place < group.tools; ++place) {
       const auto id = static_cast<std::uint32_t>(tools_.size());
@@ -79,7 +84,8 @@ void Engine::plan_tools() {
       tool.upkeep = Rng(mix64(upkeep + stream));
       if (group.breakdowns.first > 0 && !plan_scripted_breakdown(id, 0)) {
         const Distribution first{group.breakdowns.first, group.breakdowns.between_half_width};
-        events_.push(group.shifts.after(0, draw(tool.breakdowns, first)), kToolBreakdown, id);
+        events_.push(calendar.next_open(calendar.after(0, draw(tool.breakdowns, first))),
+                     kToolBreakdown, id);
       }
       if (script_ == nullptr) plan_maintenance(id, place);
     }

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <iterator>
 
+#include "services/plant_book/dispatching/fab_calendar.h"
 #include "services/plant_book/dispatching/loads.h"
 #include "services/plant_book/dispatching/route_flow.h"
 
@@ -99,7 +100,9 @@ TypeSummary summarise_lots(std::span<const RunResult> runs, TypeRange types,
 }
 
 CrewSummary summarise_crew(const Fab& fab, std::span<const RunResult> runs, std::size_t at) {
-  const double available = fab.crews[at].people * crew_availability(fab, at);
+  const RunResult& first = runs.front();
+  const double available =
+      fab.crews[at].people * crew_availability(fab, at, first.measured_from, first.length);
   const Estimate busy = over(runs, [&](const RunResult& run) {
     // A saturated crew can exceed its hours slightly, because it finishes the tasks it has
     // accepted.
@@ -112,9 +115,9 @@ CrewSummary summarise_crew(const Fab& fab, std::span<const RunResult> runs, std:
 
 GroupSummary summarise_group(const Fab& fab, std::span<const RunResult> runs, std::size_t at) {
   const double tools = fab.groups[at].tools;
-  const Shifts& shifts = fab.groups[at].shifts;
   const RunResult& first = runs.front();
-  const Ms on_shift = shifts.worked_until(first.length) - shifts.worked_until(first.measured_from);
+  const Ms on_shift =
+      calendar_of(fab, fab.groups[at].hours).worked(first.measured_from, first.length);
   const auto share = [&](auto time_of) {
     return over(runs, [&](const RunResult& run) {
       return ratio(as_double(time_of(run.groups[at])),

@@ -1,9 +1,9 @@
 # Dispatch rules and their fab model, shared by the live plant and the simulation.
 cohort_add_library(dispatch_rules LAYER services
   SOURCES choice.h indices.cpp indices.h learned_wait.h lot_queue.h route_occupancy.cpp route_occupancy.h queue_time_gate.cpp queue_time_gate.h
-    admission.cpp admission.h fab.cpp fab.h fab_faults.h loads.cpp loads.h lookahead.cpp lookahead.h rule.cpp rule.h
+    admission.cpp admission.h fab.cpp fab.h fab_calendar.h fab_faults.h loads.cpp loads.h lookahead.cpp lookahead.h rule.cpp rule.h
     lot_starts.cpp lot_starts.h route_flow.cpp route_flow.h timetable.cpp timetable.h value.h
-  DEPS base
+  DEPS base plant_model
   EXTERNAL fmt::fmt)
 
 # Converts a plant model to the fab model.

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "services/plant_book/dispatching/fab_calendar.h"
 #include "services/plant_book/dispatching/fab_faults.h"
 
 namespace cohort::services::simulation {
@@ -70,12 +71,7 @@ void check_group(const ToolGroup& group, const PartFaults& faults) {
 }
 
 void check_shifts(const ToolGroup& group, const PartFaults& faults) {
-  const Shifts& shifts = group.shifts;
-  if (shifts.per_day < kMinute || shifts.per_day > kDay) {
-    faults.add("hours_per_day", "invalid working time", "1 minute to 24 hours");
-  } else if (shifts.days_per_week < 1 || shifts.days_per_week > 7) {
-    faults.add("days_per_week", "invalid number of working days", "1 to 7");
-  } else if (group.kind == GroupKind::kWait && !shifts.is_continuous()) {
+  if (group.kind == GroupKind::kWait && !group.hours.is_continuous()) {
     faults.add("kind", "a delay cannot have shifts", "another kind of tool");
   }
 }
@@ -267,16 +263,22 @@ std::string fab_part_name(const Fab& fab, const FabFault& fault) {
 
 }  // namespace
 
-Ms Shifts::worked_until(Ms time) const {
-  const Ms weekday = time / kDay % 7;
-  const Ms full_days = time / (7 * kDay) * days_per_week + std::min<Ms>(weekday, days_per_week);
-  return full_days * per_day + (weekday < days_per_week ? std::min(time % kDay, per_day) : 0);
+bool has_shifts(const Fab& fab) {
+  const auto works_shifts = [](const auto& part) { return !part.hours.is_continuous(); };
+  return std::ranges::any_of(fab.groups, works_shifts) ||
+         std::ranges::any_of(fab.crews, works_shifts);
 }
 
-Ms Shifts::after(Ms from, Ms work) const {
-  const Ms worked = worked_until(from) + work;
-  const Ms days = worked / per_day;
-  return (days / days_per_week * 7 + days % days_per_week) * kDay + worked % per_day;
+WorkCalendar crew_calendar(const Fab& fab, std::size_t crew) {
+  const stations::WorkingHours* hours = &fab.crews[crew].hours;
+  if (hours->is_set()) return calendar_of(fab, *hours);
+  double longest = 0;
+  for (const ToolGroup& group : fab.groups) {
+    const double share = serves(crew, group) ? WorkCalendar(group.hours, {}).share(0, kDay) : 0;
+    if (share > longest) hours = &group.hours;
+    longest = std::max(longest, share);
+  }
+  return calendar_of(fab, *hours);
 }
 
 Distribution process_time(const Step& step, int wafers) {

@@ -4,10 +4,12 @@
 
 #include <cstdint>
 #include <limits>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "platform/base/result.h"
+#include "stations/model/working_hours.h"
 
 namespace cohort::services::simulation {
 
@@ -51,6 +53,7 @@ struct Crew {
   std::uint16_t people = 1;
   Ms break_every = 0;  ///< Interval between break starts; 0 for no breaks.
   Ms break_length = 0;
+  stations::WorkingHours hours = {};  ///< Unset for the longest hours of the groups that it serves.
 };
 /// Bit mask over Fab::crews. Zero if no crew is needed.
 using CrewSet = std::uint16_t;
@@ -75,21 +78,6 @@ struct Maintenance {
   std::int64_t period = 0;  ///< Interval between due times, regardless of downtime.
   std::int64_t first = 0;
   Distribution length;
-};
-
-/// The working hours of a tool group: the first `per_day` of each of the first `days_per_week` days
-/// of the week. Jobs, repairs, PM and the time to the next failure all pause outside these hours.
-struct Shifts {
-  Ms per_day = kDay;
-  std::uint8_t days_per_week = 7;
-
-  bool is_continuous() const { return per_day == kDay && days_per_week == 7; }
-  /// Returns the working time as a fraction of total time.
-  double share() const { return static_cast<double>(per_day * days_per_week) / (7 * kDay); }
-  /// Returns the working time between time 0 and `time`.
-  Ms worked_until(Ms time) const;
-  /// Returns the time at which work continues after `work` of working time has passed since `from`.
-  Ms after(Ms from, Ms work) const;
 };
 
 enum class GroupKind : std::uint8_t {
@@ -119,7 +107,9 @@ struct ToolGroup {
   CrewSet repairers = 0;  ///< Crews that do repairs and PM.
   Breakdowns breakdowns;
   std::vector<Maintenance> maintenance;
-  Shifts shifts;
+  /// Repairs, PM and the time to the next failure pause outside these hours.
+  stations::WorkingHours hours;
+  stations::Attendance attendance = stations::Attendance::kPaused;
   /// Number of wafer slots that every lot occupies in a batch; 0 to use the lot's wafer count.
   std::uint16_t slots_per_lot = 0;
   /// Number of `tools` added by a what-if scenario, or negative if tools were removed. The other
@@ -219,6 +209,8 @@ struct LotType {
   /// `due_after`.
   std::vector<ListedLot> listed;
   std::uint32_t yield = kWhole;  ///< Fraction of lots that are not scrapped after the last step.
+  /// If true, each step gets its share of `due_after` in the working hours of its group.
+  bool is_due_in_working_time = false;
 };
 
 /// An initial WIP lot that is queued at a step.
@@ -245,6 +237,9 @@ struct Fab {
   /// with a running queue timer go first, ordered by deadline; no lot enters a queue-time zone if
   /// it would exceed the limit; and waits are limited to kMaxLotWait.
   std::uint16_t vehicles = kNoGroup;
+  stations::CalendarDates dates;
+  /// In a forecast, the Unix time of time zero. Otherwise a run begins on `dates.start_day`.
+  std::optional<std::int64_t> utc_origin_ms;
 
   /// Requires: the fab has passed check().
   std::uint16_t group_count() const { return static_cast<std::uint16_t>(groups.size()); }

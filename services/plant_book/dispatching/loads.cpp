@@ -7,6 +7,7 @@
 #include <map>
 #include <tuple>
 
+#include "services/plant_book/dispatching/fab_calendar.h"
 #include "services/plant_book/dispatching/route_flow.h"
 
 namespace cohort::services::simulation {
@@ -32,6 +33,7 @@ struct GroupDemand {
   double avoidable_setup = 0;
   double wafer_pm = 0;    ///< PM that is triggered by wafer counts.
   double fixed_down = 0;  ///< Repairs and calendar PM, which do not depend on the starts.
+  double on_shift = 1;    ///< Fraction of total time in which the tools can run.
 };
 
 /// Returns the lot starts per day for each lot size.
@@ -89,9 +91,28 @@ void add_setup_demand(const Fab& fab, const std::vector<double>& lots_at_step, R
   }
 }
 
+/// Returns the fraction of total time in which the group's tools can run. An unattended tool also
+/// runs until the last job of each shift ends.
+double running_share(const Fab& fab, const ToolGroup& group, const GroupDemand& demand,
+                     Ms horizon) {
+  const WorkCalendar calendar = calendar_of(fab, group.hours);
+  if (calendar.is_continuous() || group.attendance != Attendance::kUnattended || demand.jobs == 0) {
+    return calendar.share(0, horizon);
+  }
+  const Ms job = std::max<Ms>(1, std::llround(demand.process / demand.jobs * kDay));
+  const Ms end = (horizon + stations::kPlantWeek - 1) / stations::kPlantWeek * stations::kPlantWeek;
+  Ms running = 0;
+  for (Ms time = calendar.next_open(0); time < end; time = calendar.next_open(time)) {
+    const Ms length = (calendar.shift_from(time).end_ms - time + job - 1) / job * job;
+    running += std::min(length, end - time);
+    time += length;
+  }
+  return days_in(running) / days_in(end);
+}
+
 void add_downtime_demand(const ToolGroup& group, GroupDemand& demand) {
   if (const Breakdowns& breakdowns = group.breakdowns; breakdowns.first > 0) {
-    demand.fixed_down += group.tools * group.shifts.share() * days_in(breakdowns.repair) /
+    demand.fixed_down += group.tools * demand.on_shift * days_in(breakdowns.repair) /
                          days_in(breakdowns.between + breakdowns.repair);
   }
   for (const Maintenance& pm : group.maintenance) {
@@ -106,7 +127,7 @@ void add_downtime_demand(const ToolGroup& group, GroupDemand& demand) {
 ResourceLoad group_load(const Fab& fab, std::uint16_t index, const GroupDemand& demand) {
   const ToolGroup& group = fab.groups[index];
   const double tools = group.tools;
-  const double available = std::max(0.0, tools * group.shifts.share() - demand.fixed_down);
+  const double available = std::max(0.0, tools * demand.on_shift - demand.fixed_down);
   const double required = demand.process + demand.setup + demand.wafer_pm;
   ResourceLoad load{
       .name = group.name,
@@ -175,19 +196,22 @@ double pool_max_factor(const Fab& fab, const CrewPool& pool,
   return factor;
 }
 
-void add_crew_loads(const Fab& fab, const std::vector<GroupDemand>& demand,
+void add_crew_loads(const Fab& fab, const std::vector<GroupDemand>& demand, Ms horizon,
                     std::vector<ResourceLoad>& loads) {
   std::map<CrewSet, CrewWork> work;
   for (const ResourceLoad& load : loads) {
     const ToolGroup& group = fab.groups[load.index];
     const GroupDemand& needs = demand[load.index];
-    work[group.loaders].variable += needs.jobs * days_in(group.load + group.unload) + needs.setup;
+    const double handling = group.attendance == Attendance::kHandsOn
+                                ? needs.process
+                                : needs.jobs * days_in(group.load + group.unload);
+    work[group.loaders].variable += handling + needs.setup;
     work[group.repairers].variable += needs.wafer_pm;
     work[group.repairers].fixed += needs.fixed_down;
   }
   std::vector<double> available(fab.crews.size());
   for (std::size_t at = 0; at < available.size(); ++at) {
-    available[at] = fab.crews[at].people * crew_availability(fab, at);
+    available[at] = fab.crews[at].people * crew_availability(fab, at, 0, horizon);
   }
   for (unsigned remaining = (1U << fab.crews.size()) - 1; remaining != 0;) {
     const CrewPool pool = find_busiest_pool(work, available, remaining);
@@ -218,16 +242,11 @@ double tool_ms(const ToolGroup& group, const Step& step, int wafers) {
   return interval > 0 ? std::max(static_cast<double>(interval), job / 2) : job / lots;
 }
 
-double crew_availability(const Fab& fab, std::size_t index) {
-  double on_shift = 0;
-  for (const ToolGroup& group : fab.groups) {
-    const bool is_served = ((group.loaders | group.repairers) >> index & 1) != 0;
-    if (is_served) on_shift = std::max(on_shift, group.shifts.share());
-  }
+double crew_availability(const Fab& fab, std::size_t index, Ms from, Ms to) {
   const Crew& crew = fab.crews[index];
   const double breaks =
       crew.break_every > 0 ? days_in(crew.break_length) / days_in(crew.break_every) : 0;
-  return (on_shift > 0 ? on_shift : 1) * (1 - breaks);
+  return crew_calendar(fab, index).share(from, to) * (1 - breaks);
 }
 
 std::optional<double> Capacity::max_factor() const {
@@ -264,10 +283,11 @@ Capacity analyze_capacity(const Fab& fab, const CapacityOptions& options) {
       const double observed = demand[at].lots * options.observed_setup_ms[at] / kDay;
       demand[at].setup = std::max(demand[at].setup, observed);
     }
+    demand[at].on_shift = running_share(fab, fab.groups[at], demand[at], options.horizon);
     add_downtime_demand(fab.groups[at], demand[at]);
     capacity.resources.push_back(group_load(fab, at, demand[at]));
   }
-  add_crew_loads(fab, demand, capacity.resources);
+  add_crew_loads(fab, demand, options.horizon, capacity.resources);
   std::ranges::sort(capacity.resources, {}, [](const ResourceLoad& load) {
     return std::tuple(load.max_factor, -load.load, load.is_crew, load.index);
   });
@@ -291,6 +311,18 @@ std::vector<std::string> load_warnings(const Fab& fab, const Capacity& capacity)
     const std::string place = load.is_crew ? "" : fab.groups[load.index].place;
     warnings.push_back(fmt::format("{}{}{} {}: {}", place, place.empty() ? "" : ": ",
                                    load.is_crew ? "crew" : "group", load.name, text));
+  }
+  for (std::size_t crew = 0; crew < fab.crews.size(); ++crew) {
+    const auto has_hours = [crew](const ToolGroup& group) {
+      return serves(crew, group) && !group.hours.is_continuous();
+    };
+    if (fab.crews[crew].hours.is_set() || !crew_calendar(fab, crew).is_continuous() ||
+        std::ranges::none_of(fab.groups, has_hours)) {
+      continue;
+    }
+    warnings.push_back(fmt::format(
+        "crew {}: works around the clock, because one of its groups does; give it its own hours",
+        fab.crews[crew].name));
   }
   return warnings;
 }

@@ -16,9 +16,8 @@ namespace cohort::services::simulation {
 /// Returns the tool time that one lot consumes; for a batch tool, its share of a full batch.
 double tool_ms(const ToolGroup& group, const Step& step, int wafers);
 
-/// Returns the fraction of total time in which a crew can work. A crew follows the longest shifts
-/// of the groups that it serves.
-double crew_availability(const Fab& fab, std::size_t index);
+/// Returns the fraction of the period [from, to) in which a crew can work.
+double crew_availability(const Fab& fab, std::size_t index, Ms from, Ms to);
 
 /// The expected load of a tool group or crew.
 struct ResourceLoad {
@@ -65,7 +64,8 @@ struct CapacityOptions {
 /// Requires: a valid fab and a positive horizon.
 Capacity analyze_capacity(const Fab& fab, const CapacityOptions& options = {});
 
-/// Returns one warning for each unused group, and for each overloaded group or crew.
+/// Returns one warning for each unused group, each overloaded group or crew, and each crew whose
+/// hours are doubtful.
 std::vector<std::string> load_warnings(const Fab& fab, const Capacity& capacity);
 
 }  // namespace cohort::services::simulation

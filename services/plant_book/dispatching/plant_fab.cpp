@@ -14,6 +14,7 @@
 #include "services/plant_book/dispatching/plant_transfers.h"
 #include "services/plant_book/dispatching/transfer_times.h"
 #include "stations/model/passage.h"
+#include "stations/model/staffing.h"
 
 namespace cohort::services::simulation {
 namespace {
@@ -84,6 +85,7 @@ class FabBuilder {
     for (std::size_t at = 0; at < model_.families.size(); ++at) add_family(at);
     for (const auto& [product, route] : routes) add_route(*product, *route);
     setups_.add_changeovers(fab_);
+    if (purpose_ != Purpose::kLiveDispatch) add_staffing();
     return std::move(plant_);
   }
 
@@ -95,6 +97,7 @@ class FabBuilder {
 
   void add_vehicles();
   void add_family(std::size_t number);
+  void add_staffing();
   void add_route(const Product& product, const stations::Route& route);
   void add_lot_type(const Product& product);
   void add_transfer(const Product& product, const stations::Route& route, std::uint16_t number);
@@ -107,6 +110,11 @@ class FabBuilder {
   const PlantModel& model_;
   Purpose purpose_;
   bool has_transfers_;
+  /// True if lots can be smaller than a carrier, whose place in a batch they still occupy.
+  bool counts_carriers_ =
+      purpose_ == Purpose::kForecast ||
+      (purpose_ == Purpose::kSimulation &&
+       std::ranges::any_of(model_.products, [](const Product& each) { return each.wafers != 0; }));
   PlantFab plant_;
   Fab& fab_ = plant_.fab;
   PlantSetups setups_;
@@ -138,7 +146,7 @@ void FabBuilder::add_vehicles() {
     group.unload = family.unload_ms;
     carried_ = std::max(carried_, family.lots_most);
   }
-  if (purpose_ == Purpose::kForecast) group.slots_per_lot = kWafers;
+  if (counts_carriers_) group.slots_per_lot = kWafers;
   if (model_.has_manual_transport) {  // One vehicle stands for the people, who need no time.
     group.name = "manual transport";
     group.tools = 1;
@@ -162,12 +170,38 @@ void FabBuilder::add_family(std::size_t number) {
   group.kind = family.lots_most > 1 ? GroupKind::kBatch : GroupKind::kSingle;
   group.transport = false;
   group.same_setup_first = family.setup_table.same_setup_first;
-  if (purpose_ == Purpose::kForecast) group.slots_per_lot = kWafers;
+  if (counts_carriers_) group.slots_per_lot = kWafers;
   group.load = family.load_ms;
   group.unload = family.unload_ms;
   add_downtime(family, group);
   plant_.groups[number] = static_cast<std::uint16_t>(fab_.groups.size());
   fab_.groups.push_back(std::move(group));
+}
+
+void FabBuilder::add_staffing() {
+  fab_.dates = model_.calendar.dates;
+  for (const stations::OperatorCrew& crew : model_.calendar.crews) {
+    fab_.crews.push_back(
+        {.name = crew.name, .people = crew.people, .hours = crew_hours(model_, crew)});
+    fab_.crews.back().hours.is_always = fab_.crews.back().hours.is_continuous();
+  }
+  for (std::size_t at = 0; at < model_.families.size(); ++at) {
+    const std::uint16_t number = plant_.groups[at];
+    if (number == kNoGroup || number == vehicles_ || !is_hand_loaded(model_, at)) continue;
+    const Family& family = model_.families[at];
+    ToolGroup& group = fab_.groups[number];
+    group.hours = staffed_hours(model_, family);
+    group.hours.is_always = group.hours.is_continuous() && family.staffing.hours.is_always;
+    group.attendance = family.staffing.attendance;
+    const auto crew = find_crew(model_, family);
+    if (!crew) continue;
+    if (group.kind == GroupKind::kCascading) {
+      plant_.left_out.push_back(
+          fmt::format("family {}: a crew's work at cascading tools is not simulated", family.name));
+    } else {
+      group.loaders = static_cast<CrewSet>(1U << *crew);
+    }
+  }
 }
 
 void FabBuilder::add_route(const Product& product, const stations::Route& route) {
@@ -197,7 +231,8 @@ void FabBuilder::add_lot_type(const Product& product) {
   type.name = product.name;
   type.route = static_cast<std::uint16_t>(fab_.routes.size());
   type.priority = kPlantPriority;
-  type.wafers = kWafers;
+  type.wafers = counts_carriers_ && product.wafers != 0 ? product.wafers : kWafers;
+  type.is_due_in_working_time = product.cycle_ms == 0;
   if (product.weekly_lots > 0) {
     type.between.mean = stations::kPlantWeek / product.weekly_lots;
     type.first_release = type.between.mean / 2;
@@ -306,13 +341,6 @@ void FabBuilder::add_queue_times(const stations::Route& route,
 }
 
 }  // namespace
-
-bool is_hand_loaded(const PlantModel& model, std::size_t family) {
-  return model.has_manual_transport ||
-         std::ranges::any_of(model.stations, [family](const stations::Station& station) {
-           return station.is_manual && station.family == family;
-         });
-}
 
 Result<PlantFab> fab_of(const PlantModel& model) {
   if (model.weekly_lots() == 0) {

@@ -24,10 +24,6 @@ struct PlantFab {
 /// Priority of a plant's normal lots. Hot and super-hot lots have the next two values.
 inline constexpr std::uint8_t kPlantPriority = 10;
 
-/// Returns true if people start the jobs of any of the family's tools. Simulations assume that an
-/// operator is always there, and does not wait for a full batch.
-bool is_hand_loaded(const stations::PlantModel& model, std::size_t family);
-
 /// Builds the fab to simulate, with the routes' rules. With manual transport it has no transfers.
 /// Requires: a valid model. Errors: kInvalidArgument (no planned starts), kLimit.
 Result<PlantFab> fab_of(const stations::PlantModel& model);

@@ -8,6 +8,8 @@
 #include <set>
 #include <tuple>
 
+#include "stations/model/staffing.h"
+
 namespace cohort::services::simulation {
 namespace {
 
@@ -79,8 +81,13 @@ void add_omissions(const stations::PlantModel& model, PlantFab& plant) {
   if (const std::vector<std::string> features = engine_omissions(model); !features.empty()) {
     plant.left_out.push_back(fmt::format("not simulated: {}", fmt::join(features, "; ")));
   }
-  if (model.has_manual_transport ||
-      std::ranges::any_of(model.stations, &stations::Station::is_manual)) {
+  if (stations::has_calendar(model)) {
+    std::ranges::move(stations::find_calendar_warnings(model), std::back_inserter(plant.left_out));
+    if (model.calendar.crews.empty()) {
+      plant.left_out.emplace_back("the plant has no crews, so no step waits for a free operator");
+    }
+  } else if (model.has_manual_transport ||
+             std::ranges::any_of(model.stations, &stations::Station::is_manual)) {
     plant.left_out.push_back(
         fmt::format("operators are not simulated: manual steps start at once, at any time of day{}",
                     model.has_manual_transport ? ", and carrying a lot takes no time" : ""));

@@ -9,6 +9,7 @@
 #include "services/plant_book/rules/level4_copied_rules.h"
 #include "services/plant_book/rules/lots.h"
 #include "services/plant_book/rules/records.h"
+#include "services/plant_book/rules/working_time.h"
 
 namespace cohort::services::dispatch {
 namespace {
@@ -114,6 +115,7 @@ bool may_visit(const Book& book, const BookStation& tool, const Lot& lot, std::u
 }
 
 bool may_visit(const Book& book, const BookStation& tool, const WaitingLot& lot) {
+  if (book.simulates_operators && !fits_shift(book, tool, lot)) return false;
   if (lot.stream->product->is_test_wafers || lot.lot->route != 0)
     return may_visit(book, tool, *lot.lot);
   const std::string* const required = dedicated_tool(*lot.lot, lot.step);

@@ -235,7 +235,7 @@ Result<LotIds> check_start_ids(const Book& book, const ReleaseLots& start) {
   Lot lot;
   lot.id = start.lot;
   lot.wafers = new_wafers(book.counters.lots_released + 1);
-  if (start.options.wafers != 0) lot.wafers.resize(start.options.wafers);
+  lot.wafers.resize(start_size(*book.model.product(start.product), start.options));
   Result<void> valid = apply_wafer_ids(lot, start.wafer_ids, ids);
   if (valid) valid = check_ids(book, claims_of(lot, ids), {start.lot});
   if (!valid) return std::unexpected(valid.error());

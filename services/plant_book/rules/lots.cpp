@@ -22,6 +22,7 @@
 #include "services/plant_book/rules/rules.h"
 #include "services/plant_book/rules/track_in_checks.h"
 #include "services/plant_book/rules/wafers.h"
+#include "services/plant_book/rules/working_time.h"
 #include "services/plant_book/types/limits.h"
 
 namespace cohort::services::dispatch {
@@ -250,6 +251,11 @@ std::string next_name(Book& book, const std::string& product) {
   }
 }
 
+std::size_t start_size(const stations::Product& product, const ReleaseLots::Options& options) {
+  if (options.wafers != 0) return options.wafers;
+  return product.wafers != 0 ? product.wafers : limits::kWafersPerLot;
+}
+
 void release_lot(Change& change, const std::string& id, const std::string& product, PlantTime at_ms,
                  const ReleaseLots::Options& options) {
   Book& book = change.book;
@@ -261,9 +267,9 @@ void release_lot(Change& change, const std::string& id, const std::string& produ
   lot.carrier = take_carrier(book);
   lot.area = book.model.layout.entry();
   lot.released_ms = lot.since_ms = at_ms;
-  lot.due_ms = at_ms + planned_cycle(book.model, *book.model.product(product));
+  lot.due_ms = default_due_ms(book, *book.model.product(product), at_ms);
   if (options.due_in_ms != 0) lot.due_ms = at_ms + options.due_in_ms;
-  if (options.wafers != 0) lot.wafers.resize(options.wafers);
+  lot.wafers.resize(start_size(*book.model.product(product), options));
   if (book.rules().has(feature::kLotRecords)) {
     lot.facts.started_utc_ms = to_utc_ms(book, at_ms);
     lot.facts.started_wafers = static_cast<std::uint8_t>(lot.wafers.size());

@@ -27,6 +27,9 @@ std::string generated_name(const Book& book, std::string_view stem, std::string_
 /// Generates the next unused lot name for the product.
 std::string next_name(Book& book, const std::string& product);
 
+/// Returns the number of wafers in a new lot.
+std::size_t start_size(const stations::Product& product, const ReleaseLots::Options& options);
+
 void release_lot(Change& change, const std::string& id, const std::string& product, PlantTime at_ms,
                  const ReleaseLots::Options& options = {});
 /// Summarizes the past of the lots that started before the book had feature::kDerivedRules.

@@ -18,6 +18,7 @@
 #include "services/plant_book/rules/routes.h"
 #include "services/plant_book/rules/station_states.h"
 #include "services/plant_book/rules/strict_rules.h"
+#include "services/plant_book/rules/working_time.h"
 #include "services/plant_book/types/limits.h"
 
 namespace cohort::services::dispatch {
@@ -301,6 +302,7 @@ Result<void> carry_out(Change& change, const ChangeModel& to) {
   update_past_restrictions(book, to.model);
   take_materials(book, to.model);
   book.model = to.model;
+  adapt_to_calendar(book);
   book.earlier_routes = std::move(versions.earlier);
   const auto is_gone = [&book](const auto& entry) {
     return std::ranges::find(book.model.recipes, entry.first, &stations::Recipe::name) ==

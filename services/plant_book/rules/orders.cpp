@@ -27,6 +27,7 @@
 #include "services/plant_book/rules/track_in_checks.h"
 #include "services/plant_book/rules/track_out.h"
 #include "services/plant_book/rules/wafer_results.h"
+#include "services/plant_book/rules/working_time.h"
 #include "services/plant_book/types/limits.h"
 
 namespace cohort::services::dispatch {
@@ -307,10 +308,11 @@ void finish_order(Change& change, const Order& order, const OrderDone& done) {
   if (const Order* const other = overlapping_job(book, station, order.id)) {
     // The overlap is counted when the other job completes.
     const PlantTime overlap_from_ms = std::max(other->created_ms, other->start.earliest_ms);
-    station.busy_ms +=
-        std::clamp(overlap_from_ms, done.started_ms, done.completed_ms) - done.started_ms;
+    add_busy_time(
+        book, station, done.started_ms,
+        std::clamp(overlap_from_ms, done.started_ms, done.completed_ms) - done.started_ms);
   } else {
-    station.busy_ms += done.completed_ms - done.started_ms;
+    add_busy_time(book, station, done.started_ms, done.completed_ms - done.started_ms);
     record_work(book, station, done.started_ms, done.completed_ms);
   }
   const Obstacle* const obstacle = obstacle_at(book, order.station);

@@ -375,6 +375,11 @@ Result<void> check_model_supported(const Book& book, const PlantModel& model) {
                    "cannot use plant.edition until every host is upgraded; to list the remaining "
                    "hosts, run: cohort sites");
   }
+  if (!book.rules().has(feature::kWorkCalendar) && stations::has_planning_fields(model)) {
+    return refused(cause::kUpgradeRequired,
+                   "cannot use working hours, crews or lot sizes until every host is upgraded; to "
+                   "list the remaining hosts, run: cohort sites");
+  }
   if (!book.rules().has(feature::kOperations) && stations::needs_level5(model)) {
     return refused(cause::kUpgradeRequired,
                    "cannot use manual tools or transport, the kind 'process', operation labels, "

@@ -20,8 +20,6 @@
 namespace cohort::services::dispatch {
 namespace {
 
-constexpr PlantTime kFlowFactor = 3;
-
 /// Rank penalty for a setup change; larger than any value of a dispatch rule.
 constexpr PlantTime kSetupPenalty = PlantTime{1} << 56;
 
@@ -220,7 +218,7 @@ Rank rank_of(const Book& book, const BookStation& station, const WaitingLot& lot
 
 PlantTime planned_cycle(const stations::PlantModel& model, const stations::Product& product) {
   return product.cycle_ms != 0 ? product.cycle_ms
-                               : kFlowFactor * model.work_from(model.route_of(product), 1);
+                               : kDueFactor * model.work_from(model.route_of(product), 1);
 }
 
 }  // namespace cohort::services::dispatch

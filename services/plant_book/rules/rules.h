@@ -48,8 +48,9 @@ struct LotRanking {
   }
 };
 
-/// From release until a lot is due, by default: as the plant file plans, else three times its
-/// work.
+/// Default time from a lot's start to its due date, as a multiple of its work.
+inline constexpr PlantTime kDueFactor = 3;
+/// Returns the product's cycle time, or else kDueFactor times its work. Ignores working hours.
 PlantTime planned_cycle(const stations::PlantModel& model, const stations::Product& product);
 
 // ---- batches (batch.cpp), for stations that take several lots

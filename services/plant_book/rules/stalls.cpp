@@ -15,6 +15,7 @@
 #include "services/plant_book/rules/recipe_states.h"
 #include "services/plant_book/rules/rules.h"
 #include "services/plant_book/rules/track_in_checks.h"
+#include "services/plant_book/rules/working_time.h"
 #include "services/plant_book/state/pm_schedule.h"
 #include "services/plant_book/state/stockers.h"
 #include "services/plant_book/types/hold_facts.h"
@@ -339,7 +340,13 @@ std::optional<Stall> StallFinder::find_long_wait(const Lot& lot) const {
   const std::size_t family = book_.recipe_of(lot).family;
   const auto is_idle = [&](std::size_t index) {
     const BookStation& tool = book_.stations[index];
-    if (needs_track_in(book_, tool)) return false;  // People go home at night.
+    // People go home at night, so only a calendar can tell whether they have overlooked the lot.
+    if (needs_track_in(book_, tool)) {
+      const stations::WorkCalendar calendar = calendar_of(book_, tool);
+      const PlantTime since_ms = std::max(lot.since_ms, lot.flow.wait_until_ms);
+      if (calendar.is_continuous() || book_.now_ms <= calendar.after(since_ms, max_ms))
+        return false;
+    }
     // A tool that is only between two jobs does not count, or the alarm would chatter.
     const bool is_available =
         tool.is_in_service() || is_engineering_run(book_, tool, lot, lot.step);

@@ -10,6 +10,7 @@
 #include "platform/base/instrument.h"
 #include "services/plant_book/rules/permits.h"
 #include "services/plant_book/rules/station_states.h"
+#include "services/plant_book/rules/working_time.h"
 #include "services/plant_book/state/pm_schedule.h"
 
 namespace cohort::services::dispatch {
@@ -58,7 +59,9 @@ void record_aborted_job(Change& change, const Order& order) {
   // The overlap is counted when the other job ends.
   const Order* const other = overlapping_job(book, tool, order.id);
   const PlantTime overlap_ms = other == nullptr ? 0 : elapsed_job_time(book, *other);
-  tool.busy_ms += std::max<PlantTime>(0, elapsed_job_time(book, order) - overlap_ms);
+  const PlantTime elapsed_ms = elapsed_job_time(book, order);
+  add_busy_time(book, tool, book.now_ms - elapsed_ms,
+                std::max<PlantTime>(0, elapsed_ms - overlap_ms));
 }
 
 void release_station(const Book& book, BookStation& station, std::uint64_t order) {

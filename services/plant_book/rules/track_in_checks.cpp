@@ -19,6 +19,7 @@
 #include "services/plant_book/rules/recovery.h"
 #include "services/plant_book/rules/routes.h"
 #include "services/plant_book/rules/rules.h"
+#include "services/plant_book/rules/working_time.h"
 #include "services/plant_book/state/book_time.h"
 
 namespace cohort::services::dispatch {
@@ -148,6 +149,7 @@ std::string admission_warning(const Book& book, const Queues& queues, const Lot&
     return fmt::format("lot {} must start {} within a queue-time limit, but {}", lot.id,
                        step_name(book.route_of(lot), obstacle->step), obstacle->reason);
   }
+  if (std::string warning = shift_warning(book, lot); !warning.empty()) return warning;
   if (may_enter(book, queues, lot)) return {};
   return fmt::format("lot {} may exceed the next queue-time limit, because other lots are ahead",
                      lot.id);

@@ -35,8 +35,8 @@ std::string format_allowed_tools(const Book& book, const Lot& lot);
 /// traveler check, and the materials and ports that the operator must enter.
 Result<void> check_track_in(const Book& book, const BookStation& tool, const Lot& lot);
 
-/// Explains why automatic dispatch would not start the lot's next step yet, or returns an empty
-/// string. Requires: the lot is waiting, and `queues` are those of the book.
+/// Explains why the lot's next step would put a queue-time limit at risk if it started now, or
+/// returns an empty string. Requires: the lot is waiting, and `queues` are those of the book.
 std::string admission_warning(const Book& book, const Queues& queues, const Lot& lot);
 
 // ---- private to this library

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -280,12 +281,16 @@ struct Book {
   /// True if the plant file has none of the safety keys or model keys of release 0.4. Such a plant
   /// lifts restrictions with a warning, because release 0.3 did not refuse that.
   bool has_release3_file = false;
+  /// Unix time of plant time zero. Set only in a plant that has a calendar and runs in real time.
+  std::optional<std::int64_t> utc_origin_ms;
   Origin origin;  ///< Origin of the command that is being applied. Not encoded.
   /// True in a forecast, where every tool gets its jobs from automatic dispatch. Not encoded.
   bool simulates_operators = false;
   /// First and last steps of the counted limits by which simulated operators rank lots. Not
   /// encoded.
   std::set<std::pair<std::uint16_t, std::uint16_t>> operator_limits;
+  /// The plant's own model, if a forecast has lengthened the times in `model`. Not encoded.
+  std::shared_ptr<const stations::PlantModel> planned_model;
   bool operator==(const Book&) const = default;
 
   /// Returns the rule set that the book follows at its level and edition.

@@ -6,6 +6,7 @@
 #include <limits>
 #include "platform/base/feature_table.h"
 #include "platform/wire/byte_fields.h"
+#include "services/plant_book/state/calendar_fields.h"
 #include "services/plant_book/state/history_fields.h"
 #include "services/plant_book/state/manual_fields.h"
 #include "services/plant_book/state/operation_fields.h"
@@ -28,6 +29,8 @@ constexpr std::uint8_t kProcessRulesVersion = 8;
 constexpr std::uint8_t kOperationsVersion = 9;
 /// Adds edition_fields(). Used at any level, but only if one of them is set.
 constexpr std::uint8_t kEditionVersion = 10;
+/// Adds calendar_fields(). Used at any level, but only if the model has such fields.
+constexpr std::uint8_t kCalendarVersion = 11;
 constexpr std::uint8_t kContentVersion = 1;  ///< of an archive's entries
 
 /// Names are limited when a command is validated, not when stored data is read: books without
@@ -236,6 +239,16 @@ void edition_fields(auto& io, Of<Book> auto& book) {
   io(book.model.edition, book.has_release3_file);
 }
 
+void calendar_fields(auto& io, Of<Book> auto& book) {
+  planning_fields(io, book.model);
+  io(book.utc_origin_ms);
+  if constexpr (std::is_const_v<std::remove_reference_t<decltype(book)>>) {
+    for (const BookStation& tool : book.stations) io(tool.off_shift_ms);
+  } else {
+    for (BookStation& tool : book.stations.edit_all()) io(tool.off_shift_ms);
+  }
+}
+
 void loss_fields(auto& io, Of<Book> auto& book) {
   io(wire::elements(kMaxLostPeriods, book.recovery.lost_periods, [](auto& each, auto& x) {
     each(x.number, x.cause, x.from.ns, x.until.ns, x.closed.ns, x.closed_by, reason(x.reason));
@@ -296,6 +309,7 @@ void mark_manual_tools(Book& book) {
 }
 
 std::uint8_t version_of(const Book& book) {
+  if (stations::has_planning_fields(book.model)) return kCalendarVersion;
   if (book.model.edition != kNoEdition || book.has_release3_file) return kEditionVersion;
   const auto has_labels = [](const auto& entry) {
     return !entry.second.route.operations.empty() || !entry.second.route.step_specs.empty();
@@ -330,6 +344,7 @@ Bytes encode_book(const Book& book) {
     if (version >= kProcessRulesVersion) process_rule_fields(io, book);
     if (version >= kOperationsVersion) operation_fields(io, book);
     if (version >= kEditionVersion) edition_fields(io, book);
+    if (version >= kCalendarVersion) calendar_fields(io, book);
     if (book.rules().has(feature::kHoldKinds)) hold_cause_fields(io, book);
     if (book.rules().has(feature::kCauses)) obstacle_cause_fields(io, book);
     if (book.rules().has(feature::kLastPm)) pm_origin_fields(io, book);
@@ -353,10 +368,10 @@ Bytes encode_book(const Book& book) {
 Result<Book> decode_book(ByteView bytes) {
   wire::Decoder in(bytes);
   const std::uint8_t version = in.u8();
-  if (version < kFirstBookVersion || version > kEditionVersion) {
+  if (version < kFirstBookVersion || version > kCalendarVersion) {
     return make_error(Errc::kVersion,
                       fmt::format("unsupported plant book version {}; supported: {} to {}", version,
-                                  kFirstBookVersion, kEditionVersion));
+                                  kFirstBookVersion, kCalendarVersion));
   }
   Book book;
   wire::ByteReader io = stored_data_reader(in);
@@ -373,6 +388,7 @@ Result<Book> decode_book(ByteView bytes) {
     if (version >= kProcessRulesVersion) process_rule_fields(io, book);
     if (version >= kOperationsVersion) operation_fields(io, book);
     if (version >= kEditionVersion) edition_fields(io, book);
+    if (version >= kCalendarVersion) calendar_fields(io, book);
     if (book.rules().has(feature::kHoldKinds)) hold_cause_fields(io, book);
     if (book.rules().has(feature::kCauses)) obstacle_cause_fields(io, book);
     if (book.rules().has(feature::kLastPm)) pm_origin_fields(io, book);

@@ -5,6 +5,7 @@
 #include "platform/base/feature_table.h"
 #include "platform/wire/packed_fields.h"
 #include "services/catalog/command.h"
+#include "services/plant_book/state/calendar_fields.h"
 #include "services/plant_book/state/operation_fields.h"
 #include "services/plant_book/state/process_rule_fields.h"
 
@@ -142,11 +143,21 @@ bool has_level6_options(const Command& command) {
   return track_out != nullptr && (track_out->resolves || !track_out->source.empty());
 }
 
-/// Reads the edition, which ends an encoded model if it has one.
-void read_edition(wire::Decoder& in, stations::PlantModel& model) {
+/// Writes the edition and the planning fields, each if it or a later part is set.
+void write_level6_fields(wire::ByteWriter io, const stations::PlantModel& model) {
+  const bool has_planning_fields = stations::has_planning_fields(model);
+  if (has_planning_fields || model.edition != kNoEdition) io(model.edition);
+  if (has_planning_fields) planning_fields(io, model);
+}
+
+void read_level6_fields(wire::Decoder& in, stations::PlantModel& model) {
   if (in.left() == 0) return;
   wire::ByteReader{in}(model.edition);
-  if (model.edition == kNoEdition) in.fail("unexpected bytes after the model");
+  const bool has_more = in.left() > 0;
+  if (has_more) planning_fields(wire::ByteReader{in}, model);
+  if (has_more ? !stations::has_planning_fields(model) : model.edition == kNoEdition) {
+    in.fail("unexpected bytes after the model");
+  }
 }
 
 /// Lists the fields that follow the process rules of a ChangeModel, if any of them is set.
@@ -221,6 +232,10 @@ std::uint32_t level_of(const Command& command) {
       change != nullptr && stations::exceeds_level5_sizes(change->model)) {
     return feature::kLargeLines.level;
   }
+  if (const auto* const change = std::get_if<ChangeModel>(&command);
+      change != nullptr && stations::has_planning_fields(change->model)) {
+    return feature::kWorkCalendar.level;
+  }
   if (has_level6_options(command)) return feature::kPastRestrictions.level;
   if (has_later_options(command)) return feature::kDerivedRules.level;
   if (has_level5_model_change(command)) return feature::kOperations.level;
@@ -251,7 +266,7 @@ Bytes encode_model(const stations::PlantModel& model) {
   const bool has_level5_fields = stations::has_level5_fields(model);
   if (has_level5_fields || stations::has_process_rules(model)) process_rule_fields(io, model);
   if (has_level5_fields) operation_fields(io, model);
-  if (model.edition != kNoEdition) io(model.edition);
+  write_level6_fields(io, model);
   return out.take();
 }
 
@@ -263,7 +278,7 @@ Result<stations::PlantModel> decode_model(ByteView bytes) {
   if (in.left() > 0) process_rule_fields(io, model);
   if (in.left() > 0) {
     operation_fields(io, model);
-    read_edition(in, model);
+    read_level6_fields(in, model);
     if (!stations::has_level5_fields(model)) in.fail("unexpected bytes after the model");
   }
   if (auto finished = in.finish(); !finished) return std::unexpected(finished.error());
@@ -279,7 +294,8 @@ Bytes encode_command(const Command& command) {
   if (has_appended_fields(command)) appended_fields(io, command);
   if (has_named_values(command)) wire::Packer{out}(std::get<OrderDone>(command).results);
   if (has_level5_model_change(command)) level5_model_fields(io, std::get<ChangeModel>(command));
-  if (has_edition(command)) io(std::get<ChangeModel>(command).model.edition);
+  if (const auto* const change = std::get_if<ChangeModel>(&command))
+    write_level6_fields(io, change->model);
   const auto* const start = std::get_if<ReleaseLots>(&command);
   if (start != nullptr && has_later_options(command)) io(start->due_ms);
   if (start != nullptr && has_start_ids(*start)) start_id_fields(io, *start);
@@ -303,7 +319,7 @@ Result<Command> decode_command(ByteView bytes) {
     if (auto* const change = std::get_if<ChangeModel>(&command);
         change != nullptr && in.left() > 0) {
       level5_model_fields(wire::ByteReader(in), *change);
-      read_edition(in, change->model);
+      read_level6_fields(in, change->model);
       if (!has_level5_model_change(command)) in.fail("unexpected bytes after the model");
     }
     if (auto* const start = std::get_if<ReleaseLots>(&command); start != nullptr && in.left() > 0) {

@@ -81,8 +81,9 @@ struct BookStation {
   std::uint64_t jobs = 0;
   std::uint64_t moves = 0;  ///< Completed steps, in lots. Zero without feature::kCompleteHistory.
   PlantTime busy_ms = 0;
-  std::string bottle;         ///< Last resist bottle used.
-  PlantTime reported_ms = 0;  ///< Time of the last condition report.
+  PlantTime off_shift_ms = 0;  ///< The part of `busy_ms` that was outside working hours.
+  std::string bottle;          ///< Last resist bottle used.
+  PlantTime reported_ms = 0;   ///< Time of the last condition report.
   /// State set by an operator. It applies while the station is idle and reports no outage.
   std::optional<EquipmentState> decided;
   std::string decided_reason;

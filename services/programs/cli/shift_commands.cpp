@@ -43,6 +43,7 @@ struct ShiftOptions {
     if (request.from >= request.to) {
       return make_error(Errc::kInvalidArgument, "--from must be in the past and earlier than --to");
     }
+    request.starts_with_shift = !*start;
     request.set_plant(plant);
     return check_output_path(html, plant);
   }
@@ -85,7 +86,8 @@ void add_shift_commands(CLI::App& app, Invocation& invocation) {
   parent
       ->add_option("--from", options->from,
                    "a date, a time such as 2026-11-23T06:00:00+08:00, or 12h for twelve hours ago "
-                   "(default: 8 hours before the end)")
+                   "(default: the start of the latest shift, or without working hours 8 hours "
+                   "before the end)")
       ->type_name("TIME");
   parent
       ->add_option("--to", options->to,

@@ -52,7 +52,7 @@ const std::map<std::string, LoadCase> kLoadCases = {
     {"shifts and PM",
      {"G0", 84.0 / (80 - 7),
       [](SmallFab&, ToolGroup& group, Step&) {
-        group.shifts = {16 * kHour, 5};
+        group.hours = cohort::stations::daily_hours(0, 16 * kHour, 5);
         group.maintenance = {{.period = kDay, .length = {kHour}}};
       }}},
     {"PM by wafers",

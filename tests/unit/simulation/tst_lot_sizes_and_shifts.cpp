@@ -96,10 +96,10 @@ class TestLotSizesAndShifts : public QObject {
     const std::uint16_t route = small.route({step_at(small.group(2), 2 * kHour)});
     for (const Ms start : {6 * kHour, kDay + 7 * kHour, 4 * kDay + 23 * kHour})
       small.lot(route, start);
-    small.fab.groups[0].shifts = {.per_day = 8 * kHour, .days_per_week = 5};
+    small.fab.groups[0].hours = cohort::stations::daily_hours(0, 8 * kHour, 5);
     QCOMPARE(cycle_minutes(via_plant_file(small), {.days = 9}),
              (std::vector<double>{120, 18 * 60, 51 * 60}));
-    small.fab.groups[0].shifts.per_day = kDay;
+    small.fab.groups[0].hours = cohort::stations::daily_hours(0, kDay, 5);
     QCOMPARE(cycle_minutes(via_plant_file(small), {.days = 9}),
              (std::vector<double>{120, 120, 50 * 60}));
   }
@@ -107,7 +107,7 @@ class TestLotSizesAndShifts : public QObject {
   void shifts_keepTheAvailabilityDuringWorkingHours() {
     SmallFab small;
     small.lots(small.route({step_at(small.group(1), kHour)}), {4 * kHour, 0});
-    small.fab.groups[0].shifts = {.per_day = 8 * kHour, .days_per_week = 5};
+    small.fab.groups[0].hours = cohort::stations::daily_hours(0, 8 * kHour, 5);
     small.fab.groups[0].breakdowns = {.first = kHour, .between = 6 * kHour, .repair = 2 * kHour};
     const auto result = run(via_plant_file(small), {.days = 7'000});
     QVERIFY(result);

@@ -109,7 +109,10 @@ std::vector<simulation::LearnedWait> waits_by_group(const ForecastFab& fab) {
 
 Result<std::vector<ForecastLot>> run_engine(const PlantCut& cut, const ForecastOptions& options,
                                             std::uint64_t seed) {
-  const ForecastFab fab(cut.book.book());
+  ForecastFab fab(cut.book.book());
+  fab.plant.fab.utc_origin_ms =
+      stations::WorkCalendar({}, fab.plant.fab.dates, fab.book.utc_origin_ms)
+          .to_unix_ms(cut.now_ms);
   if (auto valid = simulation::check(fab.plant.fab); !valid) return std::unexpected(valid.error());
   const auto plan = planned_starts(cut, options, seed);
   if (!plan) return std::unexpected(plan.error());

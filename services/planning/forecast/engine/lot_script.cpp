@@ -5,6 +5,8 @@
 #include <utility>
 
 #include "platform/base/feature_table.h"
+#include "services/plant_book/rules/lots.h"
+#include "services/plant_book/rules/working_time.h"
 #include "services/plant_book/state/wafer_groups.h"
 #include "stations/model/lot_draws.h"
 
@@ -120,12 +122,14 @@ void LotScript::add_past(const Lot& lot, const dispatch::Lot& source) {
 StartingState::Lot LotScript::add_start(const LotStart& start, bool is_planned) {
   const dispatch::ReleaseLots& command = start.command;
   const auto [wafers, due_in_ms, step] = command.options;
-  const Ms cycle_ms =
-      due_in_ms != 0 ? due_in_ms : fab_.plant.fab.lots[fab_.route_of(command.product, 0)].due_after;
-  Lot& lot =
-      add_lot({command.lot, command.product, start.at_ms, start.at_ms + cycle_ms, std::nullopt}, 0,
-              command.priority);
-  StartingState::Lot state = starting_state(lot, wafers != 0 ? wafers : simulation::kWafersPerLot);
+  const std::uint16_t route = fab_.route_of(command.product, 0);
+  const stations::Product& product = *fab_.routes[route].product;
+  Ms due_ms = start.at_ms + (due_in_ms != 0 ? due_in_ms : fab_.plant.fab.lots[route].due_after);
+  if (due_in_ms == 0 && fab_.book.planned_model)
+    due_ms = default_due_ms(fab_.book, product, start.at_ms);
+  Lot& lot = add_lot({command.lot, command.product, start.at_ms, due_ms, std::nullopt}, 0,
+                     command.priority);
+  StartingState::Lot state = starting_state(lot, start_size(product, command.options));
   if (step != 0) lot.step = step;
   if (derives_rules_) {
     details_of(lot).sample_keys = {lot.key};

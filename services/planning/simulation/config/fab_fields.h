@@ -10,6 +10,7 @@
 #include <string_view>
 
 #include "services/plant_book/dispatching/fab.h"
+#include "stations/model/staffing.h"
 
 namespace cohort::services::simulation {
 
@@ -63,6 +64,7 @@ void crew_fields(auto& io, Crew& x) {
   io.integer("people", x.people, 1, 1, 1'000);
   io.minutes("break_every_minutes", x.break_every, 0);
   io.minutes("break_minutes", x.break_length, 0);
+  io.working_hours(x.hours);
 }
 
 void group_fields(auto& io, ToolGroup& x) {
@@ -76,8 +78,10 @@ void group_fields(auto& io, ToolGroup& x) {
   io.minutes("load_minutes", x.load, 0);
   io.minutes("unload_minutes", x.unload, 0);
   io.integer("slots_per_lot", x.slots_per_lot, 0, 1, kMaxWafers);
-  io.hours("hours_per_day", x.shifts.per_day, kDay);
-  io.integer("days_per_week", x.shifts.days_per_week, 7, 1, 7);
+  io.working_hours(x.hours);
+  if (bool is_set = x.attendance != stations::Attendance::kPaused; io.has("attendance", is_set)) {
+    io.word("attendance", x.attendance, stations::kAttendanceNames, /*writes_first=*/true);
+  }
   io.crews("loaded_by", x.loaders);
   io.crews("repaired_by", x.repairers);
   io.part("breakdowns", x.breakdowns, x.breakdowns.first > 0,
@@ -133,6 +137,7 @@ void type_fields(auto& io, LotType& x) {
   io.minutes("late_minutes", x.max_delay, 0);
   io.integer("lots", x.max_lots, LotType().max_lots, 0, kMaxCount);
   io.hours("due_hours", x.due_after, 0);
+  io.flag("due_in_working_time", x.is_due_in_working_time, false);
 }
 
 /// Reads or writes an initial WIP lot. The route is handled first because the step number is

@@ -11,7 +11,9 @@
 #include "platform/config/files.h"
 #include "services/planning/simulation/config/fab_fields.h"
 #include "services/planning/simulation/config/only_simulated.h"
+#include "services/plant_book/dispatching/fab_calendar.h"
 #include "services/plant_book/dispatching/fab_faults.h"
+#include "stations/config/calendar_reader.h"
 #include "stations/model/policy_names.h"
 
 namespace cohort::services::simulation {
@@ -53,7 +55,7 @@ class PartReader {
     if (const auto given = table_.integer(key, min, max)) value = static_cast<Number>(*given);
   }
   template <typename Word>
-  void word(std::string_view key, Word& value, const auto& words) {
+  void word(std::string_view key, Word& value, const auto& words, bool /*writes_first*/ = false) {
     if (!table_.has(key)) return;
     const std::string allowed = fmt::format("{}", fmt::join(words, ", "));
     const std::string given = table_.text(key, allowed).value_or(std::string(words.front()));
@@ -69,6 +71,23 @@ class PartReader {
   }
   void hours(std::string_view key, Ms& value, Ms default_value) {
     time(key, value, default_value, kHour);
+  }
+  void working_hours(stations::WorkingHours& value) {
+    Ms per_day = 0;
+    int days = 0;
+    hours("hours_per_day", per_day, kDay);
+    integer("days_per_week", days, 7, 1, 7);
+    const bool is_daily = table_.has("hours_per_day") || table_.has("days_per_week");
+    value = stations::read_hours(table_);
+    if (is_daily && table_.has("hours")) {
+      table_.fault("hours", "conflicts with hours_per_day and days_per_week",
+                   "one of the two forms");
+    } else if (per_day < kMinute || per_day > kDay) {
+      table_.fault("hours_per_day", "invalid working time", "1 minute to 24 hours");
+    } else if (is_daily) {
+      value = stations::daily_hours(0, per_day, days);
+      value.is_always = value.is_continuous();
+    }
   }
   void ago(std::string_view key, Ms& value) {
     time(key, value, 0, kHour);
@@ -192,6 +211,7 @@ class SimulationReader {
         reader.finish();
       }
     }
+    state_.fab.dates = stations::read_dates(table_);
     if (table_.has("crews")) {
       each("crews", [this](TableReader& row, PartReader& io) { read_crew(row, io); });
     }
@@ -357,6 +377,7 @@ Result<std::optional<NamedFab>> parse_fab(std::string_view text,
     TableReader reader = root.reader_of(*table, "simulation");
     read.policy = policy_in(reader);
     read.fab = SimulationReader(reader, path.string()).read();
+    if (has_shifts(read.fab)) stations::read_time_zone(root, read.fab.dates);
   }
   root.finish();
   if (!faults.empty()) return make_error(Errc::kInvalidArgument, faults.text());

@@ -9,6 +9,8 @@
 
 #include "services/planning/simulation/config/fab_fields.h"
 #include "services/planning/simulation/config/time_text.h"
+#include "services/plant_book/dispatching/fab_calendar.h"
+#include "stations/config/calendar_reader.h"
 
 namespace cohort::services::simulation {
 namespace {
@@ -50,8 +52,8 @@ class PartWriter {
                std::int64_t) {
     if (value != default_value) add(key, std::to_string(value));
   }
-  void word(std::string_view key, auto value, const auto& words) {
-    if (static_cast<std::size_t>(value) != 0) {
+  void word(std::string_view key, auto value, const auto& words, bool writes_first = false) {
+    if (writes_first || static_cast<std::size_t>(value) != 0) {
       add(key, in_quotes(words[static_cast<std::size_t>(value)]));
     }
   }
@@ -63,6 +65,16 @@ class PartWriter {
   }
   void hours(std::string_view key, Ms value, Ms default_value) {
     if (value != default_value) add(key, time_text(value, kHour, 7));
+  }
+  void working_hours(const stations::WorkingHours& value) {
+    if (!value.is_set()) return;
+    const Ms per_day = value.is_always ? kDay : value.shifts.front().end_ms;
+    const int days = static_cast<int>(std::min<std::size_t>(value.shifts.size(), 7));
+    if (per_day > kDay || value != stations::daily_hours(0, per_day, days)) {
+      return add("hours", in_quotes(format_hours(value)));
+    }
+    hours("hours_per_day", per_day, kDay);
+    integer("days_per_week", days, 7, 1, 7);
   }
   void ago(std::string_view key, Ms value) { hours(key, -value, 0); }
   void share(std::string_view key, std::uint32_t value, std::uint32_t default_value) {
@@ -131,13 +143,21 @@ class PartWriter {
 
 class FabWriter {
  public:
-  explicit FabWriter(const Fab& fab) : fab_(fab) {}
+  explicit FabWriter(const Fab& fab) : fab_(fab) {
+    if (has_shifts(fab) || !fab.crews.empty()) return;
+    // Omit the keys that have no effect without people.
+    for (ToolGroup& group : fab_.groups) group.attendance = Attendance::kPaused;
+    for (LotType& type : fab_.lots) type.is_due_in_working_time = false;
+  }
 
   std::string write(std::string_view name, std::string_view policy) {
     text_ = fmt::format(
         "# A fab for simulation only: cohort simulate FILE (docs/formats/simulation.md).\n"
-        "[plant]\nname = {}\n\n[simulation]\n",
-        in_quotes(name));
+        "[plant]\nname = {}\n{}\n[simulation]\n",
+        in_quotes(name),
+        fab_.dates.time_zone.empty() ? ""
+                                     : "time_zone = " + in_quotes(fab_.dates.time_zone) + "\n");
+    write_dates();
     if (!policy.empty()) text_ += fmt::format("policy = {}\n", in_quotes(policy));
     if (fab_.transport.mean > 0) {
       PartWriter transport(fab_, ", ");
@@ -178,12 +198,23 @@ class FabWriter {
     write_rows(key, std::span<Part>(parts), fields);
   }
 
+  void write_dates();
   void write_group(std::uint16_t number);
   void write_route(const Route& route);
 
   Fab fab_;
   std::string text_;
 };
+
+void FabWriter::write_dates() {
+  std::string holidays;
+  for (const std::int64_t day : fab_.dates.holidays) {
+    holidays += (holidays.empty() ? "" : ", ") + in_quotes(stations::format_day(day));
+  }
+  if (!holidays.empty()) text_ += "holidays = [" + holidays + "]\n";
+  if (fab_.dates.start_day == stations::default_start_day(fab_.dates)) return;
+  text_ += "simulation_start = " + in_quotes(stations::format_day(fab_.dates.start_day)) + "\n";
+}
 
 void FabWriter::write_group(std::uint16_t number) {
   PartWriter part(fab_, "\n");

@@ -27,7 +27,7 @@ std::vector<std::string> only_simulated(const Fab& fab) {
   }
   add_group("scrap on a breakdown", [](const ToolGroup& group) { return group.breakdowns.scraps; });
   add_group("choice of the idle tool with the shortest setup", &ToolGroup::least_setup_tool);
-  add_group("shifts", [](const ToolGroup& group) { return !group.shifts.is_continuous(); });
+  add_group("shifts", [](const ToolGroup& group) { return !group.hours.is_continuous(); });
   if (!fab.crews.empty()) {
     parts.push_back(fmt::format("operators and technicians (crew {})", fab.crews.front().name));
   }

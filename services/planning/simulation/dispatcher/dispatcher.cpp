@@ -180,8 +180,9 @@ const Start* Dispatcher::next_pending(Ms now) {
 
 // ---- matching lots to tools
 
-/// Checks reservations and queue-time limits. Called only if `guards_steps_` is set.
+/// Checks shifts, reservations and queue-time limits. Called only if `guards_steps_` is set.
 bool Dispatcher::may_enter(std::uint32_t step, std::uint8_t priority) const {
+  if (may_start_ && !may_start_(step)) return false;
   if (rules_.reserves) {
     const std::uint16_t group = fab_->steps[step].group;
     if (lookahead_->are_reserved(group, groups_[group].free.size(), priority)) return false;

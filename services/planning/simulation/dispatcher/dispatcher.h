@@ -4,9 +4,11 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <limits>
 #include <optional>
 #include <span>
+#include <utility>
 #include <vector>
 
 #include "platform/base/rng.h"
@@ -75,6 +77,13 @@ class Dispatcher {
   /// Gives a tool the setup that it has in a running plant, with the rest of its minimum run.
   void restore_setup(std::uint32_t tool, std::uint16_t setup, std::uint16_t lots_to_run);
   void restore_waits(std::span<const LearnedWait> waits) { timetable_.restore(waits); }
+
+  /// Lets a step start only if `may_start` returns true. After it has refused a step, the caller
+  /// must offer the tools again.
+  void guard_steps(std::function<bool(std::uint32_t step)> may_start) {
+    may_start_ = std::move(may_start);
+    guards_steps_ = true;
+  }
 
   /// Returns true if a free tool of the group may leave a lot queued until its wait limit.
   bool may_hold_back(std::uint16_t group) const {
@@ -201,7 +210,7 @@ class Dispatcher {
   bool is_live_ = false;      ///< True if Fab::vehicles is set.
   unsigned class_bits_ = 56;  ///< Bit offset of the priority class in Waiting::order.
   bool deadlines_first_ = false;
-  bool guards_steps_ = false;  ///< True if queue-time checks or reservations can block a step.
+  bool guards_steps_ = false;  ///< True if may_enter() can block a step.
   bool learns_waits_ = false;
   /// The lowest lot priority. Setups are never deferred for higher-priority lots.
   std::uint8_t normal_priority_ = 0;
@@ -220,6 +229,7 @@ class Dispatcher {
   std::vector<std::uint32_t> batch_of_step_;
   std::vector<std::uint32_t> chosen_;  ///< Storage for the lot IDs in `start_`.
   Start start_;
+  std::function<bool(std::uint32_t)> may_start_;
 };
 
 }  // namespace cohort::services::simulation

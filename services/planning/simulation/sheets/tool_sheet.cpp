@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "services/plant_book/dispatching/fab_calendar.h"
+
 namespace cohort::services::simulation {
 namespace {
 
@@ -122,25 +124,25 @@ void read_maintenance(const SheetRow& row, ToolGroup& group) {
   group.maintenance.push_back(pm);
 }
 
-Shifts read_shifts(const SheetRow& row) {
-  Shifts shifts;
-  shifts.days_per_week = static_cast<std::uint8_t>(row.integer("days per week", 1, 7).value_or(7));
+stations::WorkingHours read_shifts(const SheetRow& row) {
+  Ms per_day = kDay;
+  const auto days = static_cast<int>(row.integer("days per week", 1, 7).value_or(7));
   const auto hours = row.number("hours per day", 0.25, 24);
   const auto count = row.integer("shifts per day", 1, 24);
   const auto length = row.duration("shift length", kDay);
   if (length && !count) row.warn("shift length", "ignored because the row has no shifts per day");
   if (hours) {
-    shifts.per_day = std::llround(*hours * kHour);
-    if (count && length && *count * *length != shifts.per_day) {
+    per_day = std::llround(*hours * kHour);
+    if (count && length && *count * *length != per_day) {
       row.warn("shifts per day", "ignored because it contradicts the hours per day");
     }
   } else if (count) {
     if (!length && count < 3) row.warn("shift length", "no value; assuming 8 hours");
-    shifts.per_day = *count * length.value_or(8 * kHour);
-    if (shifts.per_day > kDay)
-      row.fault("shifts per day", "the shifts add up to more than 24 hours");
+    per_day = *count * length.value_or(8 * kHour);
+    if (per_day < kMinute) row.fault("shift length", "must be at least 1 minute");
+    if (per_day > kDay) row.fault("shifts per day", "the shifts add up to more than 24 hours");
   }
-  return shifts;
+  return stations::daily_hours(0, std::clamp(per_day, kMinute, kDay), days);
 }
 
 }  // namespace
@@ -171,7 +173,7 @@ ToolIndex read_tool_sheet(const SheetSource& source, Fab& fab, InputLog& log) {
     group.unload = row.duration("unload").value_or(0);
     group.breakdowns = read_breakdowns(row);
     read_maintenance(row, group);
-    group.shifts = read_shifts(row);
+    group.hours = read_shifts(row);
     const auto number = static_cast<std::uint16_t>(fab.groups.size());
     if (!index.groups.emplace(normalize_name(group.name), number).second) {
       row.fault("group", fmt::format("'{}' is defined twice", group.name));

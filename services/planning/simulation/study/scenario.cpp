@@ -9,6 +9,7 @@
 #include <cmath>
 #include <optional>
 
+#include "services/plant_book/dispatching/fab_calendar.h"
 #include "services/plant_book/dispatching/lot_starts.h"
 #include "services/plant_book/dispatching/route_flow.h"
 
@@ -21,7 +22,7 @@ constexpr double kMinDailyStarts = 1e-4;
 constexpr double kMaxDailyStarts = 86'400;
 constexpr const char* kAllowedChanges =
     "allowed: 'starts +10%', 'starts PRODUCT 30/week', 'starts 5000 wafers/week', 'tools GROUP "
-    "+1', 'crew NAME +1', 'rule NAME'";
+    "+1', 'crew NAME +1', 'hours [GROUP or CREW] Mon-Fri 08:00-16:00', 'rule NAME'";
 
 std::unexpected<Error> invalid(std::string text) {
   return std::unexpected(Error{Errc::kInvalidArgument, std::move(text)});
@@ -119,6 +120,49 @@ Result<void> change_crew(const Operand& operand, Fab& fab) {
   return change_count(operand, fab.crews[*index].people);
 }
 
+/// Gives all crews and the tools that people operate the same hours. A model that does not say
+/// which tools these are gets the hours for all of them.
+void set_all_hours(const stations::WorkingHours& hours, Fab& fab) {
+  const auto is_staffed = [](const ToolGroup& group) {
+    return group.attendance != Attendance::kPaused;
+  };
+  const bool names_staffed = std::ranges::any_of(fab.groups, is_staffed);
+  for (Crew& crew : fab.crews) crew.hours = hours;
+  for (std::uint16_t at = 0; at < fab.group_count(); ++at) {
+    ToolGroup& group = fab.groups[at];
+    if (group.kind == GroupKind::kWait || at == fab.vehicles || group.hours.is_always) continue;
+    if (!names_staffed || is_staffed(group) || group.hours.is_set()) group.hours = hours;
+  }
+}
+
+Result<void> change_hours(std::string_view text, Fab& fab) {
+  Result<stations::WorkingHours> hours = stations::parse_hours(text);
+  if (hours) {
+    set_all_hours(*hours, fab);
+    return {};
+  }
+  // A name may contain spaces, so try each place at which it could end.
+  std::size_t end = 0;
+  const Error error = hours.error();
+  while (!hours && (end = text.find(' ', end + 1)) != std::string_view::npos) {
+    hours = stations::parse_hours(text.substr(end));
+  }
+  if (!hours) return invalid(fmt::format("{}; allowed: {}", error.text, stations::kHoursSyntax));
+  const std::string_view name = trim(text.substr(0, end));
+  if (const auto crew = find_named(fab.crews, name, "crew")) {
+    fab.crews[*crew].hours = *hours;
+    for (ToolGroup& group : fab.groups) {
+      const bool follows_crew = group.hours.is_set() || group.attendance != Attendance::kPaused;
+      if (follows_crew && group.loaders == 1U << *crew) group.hours = *hours;
+    }
+    return {};
+  }
+  const auto group = find_named(fab.groups, name, "tool group or crew");
+  if (!group) return std::unexpected(group.error());
+  fab.groups[*group].hours = *hours;
+  return {};
+}
+
 Result<void> scale_starts(LotType& type, double factor, Ms horizon) {
   const double current = starts_per_day(type, horizon);
   if (current == 0) return {};
@@ -206,6 +250,7 @@ Result<void> apply_change(std::string_view text, Ms horizon, Fab& fab, RuleSet& 
     rule = std::move(*parsed);
     return {};
   }
+  if (keyword == "hours") return change_hours(rest, fab);
   if (keyword == "station" || keyword == "start" || keyword == "release") {
     return invalid(fmt::format("'{}' requires --live; {}", keyword, kAllowedChanges));
   }

@@ -1,4 +1,4 @@
-/// What-if scenarios: variants of a fab model with different starts, tools, crews or rules.
+/// What-if scenarios: variants of a fab model with different starts, tools, crews, hours or rules.
 #pragma once
 
 #include <memory>
@@ -22,9 +22,9 @@ struct Scenario {
 };
 
 /// Applies changes such as "starts +10%", "starts Logic 30/week", "tools Litho +1", "crew loaders
-/// 3" and "rule fifo", in order. The result is named after the changes, and keeps the indices of
-/// all groups, crews and lot types. Errors: kInvalidArgument, quoting the change and listing the
-/// allowed values.
+/// 3", "hours Mon-Fri 08:00-16:00" and "rule fifo", in order. The result is named after the
+/// changes, and keeps the indices of all groups, crews and lot types. Errors: kInvalidArgument,
+/// quoting the change and listing the allowed values.
 Result<Scenario> apply_changes(const Scenario& base, std::span<const std::string> changes);
 
 }  // namespace cohort::services::simulation

@@ -12,6 +12,7 @@
 #include "services/clients/station_service/api.h"
 #include "services/running/gateways/config/url_problem.h"
 #include "stations/integration/profile_advice.h"
+#include "stations/model/staffing.h"
 
 namespace cohort::cli {
 
@@ -118,6 +119,17 @@ void warn_about_webhooks(const services::gateways::Gateways& gateways,
   }
 }
 
+void warn_about_calendar(const stations::FabFile& fab, wire::Message::List& warnings) {
+  std::vector<std::string> messages = stations::find_calendar_warnings(fab.model);
+  if (fab.plant.plant.clock_factor == 1 && !main_hours(fab.model).is_continuous() &&
+      fab.model.calendar.dates.time_zone.empty()) {
+    messages.emplace_back("working hours are in UTC; set plant.time_zone");
+  }
+  for (const std::string& message : messages) {
+    warnings.emplace_back().set("key", "fab.calendar").set("message", message);
+  }
+}
+
 void warn_about_backups(const stations::FabFile& fab, wire::Message::List& warnings) {
   if (!fab.plant.backup || fab.plant.sites.size() == 1) return;
   warnings.emplace_back()
@@ -174,6 +186,7 @@ wire::Message::List find_plant_warnings(const stations::FabFile& fab,
   warn_about_serial_links(fab, warnings);
   warn_about_webhooks(gateways, warnings);
   warn_about_backups(fab, warnings);
+  warn_about_calendar(fab, warnings);
   // Report an unusable file as a warning rather than an error, because the file is required only on
   // the hosts that use it.
   const auto warn_on_error = [&warnings](const std::filesystem::path& file, const auto& result) {

@@ -12,6 +12,7 @@
 #include "services/programs/cli/plant_file/first_commands.h"
 #include "services/programs/cli/plant_file/plant_new_command.h"
 #include "services/programs/cli/plant_file/retention_estimate.h"
+#include "stations/model/staffing.h"
 
 namespace cohort::cli {
 namespace {
@@ -171,6 +172,14 @@ Exit run_sheet_conversion(const SheetConversion& conversion, const std::filesyst
   }
   ConversionLog log;
   std::optional<ConvertedPlant> plant = convert_sheets(*files, options, *target, log);
+  if (plant) {
+    for (std::string& warning : find_calendar_warnings(plant->model)) log.warn(std::move(warning));
+    if (has_calendar(plant->model) && plant->model.calendar.dates.time_zone.empty()) {
+      log.note(
+          "working hours are in UTC; add the column 'Time zone' to the calendar sheet, or set "
+          "plant.time_zone");
+    }
+  }
   print_conversion_log(log, printer);
   if (!plant) return Exit::kUsage;
   if (const auto accepted = printer.check_strict(); !accepted) {

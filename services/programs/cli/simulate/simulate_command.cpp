@@ -38,9 +38,9 @@ void add_sources(CLI::App* command, const std::shared_ptr<SimulateOptions>& opti
                    "read the fab from a folder of SMT2020 testbed data")
       ->type_name("FOLDER");
   command
-      ->add_option(
-          "--sheets", options->source.sheets,
-          "read the fab from a workbook, or from a folder with tools.csv, routes.csv and lots.csv")
+      ->add_option("--sheets", options->source.sheets,
+                   "read the fab from a workbook or a folder with the tables tools, routes and "
+                   "lots, or from a line's sheets")
       ->type_name("FOLDER");
   command
       ->add_option_function<std::string>(
@@ -89,8 +89,9 @@ void add_questions(CLI::App* command, const std::shared_ptr<SimulateOptions>& op
   command
       ->add_option("--with", options->with,
                    "what-if change: 'starts +10%', 'starts PRODUCT 30/week', 'tools GROUP +1', "
-                   "'crew NAME +1' or 'rule NAME'; with --live: 'station NAME down 8h', 'start "
-                   "NUMBER PRODUCT' or 'rule NAME'; repeat to combine changes")
+                   "'crew NAME +1', 'hours Mon-Fri 08:00-16:00' or 'rule NAME'; with --live: "
+                   "'station NAME down 8h', 'start "
+                   "NUMBER PRODUCT', 'hours ...' or 'rule NAME'; repeat to combine changes")
       ->type_name("CHANGE")
       ->allow_extra_args(false);
 }

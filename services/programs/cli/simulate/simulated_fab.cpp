@@ -1,6 +1,7 @@
 #include "services/programs/cli/simulate/simulated_fab.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <cstdint>
 #include <map>
@@ -8,8 +9,10 @@
 
 #include "platform/config/reader.h"
 #include "sensors/table/cell.h"
+#include "services/planning/plant_sheets/converter.h"
 #include "services/planning/simulation/config/fab_reader.h"
 #include "services/planning/simulation/sheets/planner_sheets.h"
+#include "services/planning/simulation/sheets/sheet_finder.h"
 #include "services/planning/simulation/tables/smt2020.h"
 #include "services/plant_book/dispatching/plant_fab.h"
 #include "stations/config/fab_file.h"
@@ -44,6 +47,38 @@ services::simulation::Rule parse_order_rule(const std::string& policy) {
   return services::simulation::parse_rule(policy).value_or(services::simulation::RuleSet()).order;
 }
 
+Result<SimulatedFab> simulate_plant(const stations::PlantModel& model) {
+  auto made = services::simulation::fab_of(model);
+  if (!made) return std::unexpected(made.error());
+  SimulatedFab simulated;
+  simulated.fab = std::move(made->fab);
+  simulated.remarks = std::move(made->left_out);
+  return simulated;
+}
+
+/// Reads the sheets that `plant convert` takes, as a new plant.
+Result<SimulatedFab> read_line_sheets(const services::simulation::Files& files,
+                                      std::optional<table::DecimalMark> mark) {
+  services::sheets::ConversionLog log;
+  const auto plant = services::sheets::convert_sheets(
+      files, {.decimal_mark = mark}, {.path = "/line.toml", .plant_name = "line"}, log);
+  if (!plant) {
+    return make_error(Errc::kInvalidArgument,
+                      fmt::format("{}\nto choose sheets or columns, use cohort plant convert, and "
+                                  "simulate its plant file",
+                                  fmt::join(log.errors(), "\n")));
+  }
+  if (plant->model.weekly_lots() == 0) {
+    return make_error(Errc::kInvalidArgument,
+                      "no planned starts; add a products sheet with the column 'Lots per week'");
+  }
+  auto simulated = simulate_plant(plant->model);
+  if (!simulated) return simulated;
+  simulated->notes = log.notes();
+  simulated->warnings = log.warnings();
+  return simulated;
+}
+
 Result<SimulatedFab> read_plant(const std::filesystem::path& path) {
   auto only_simulated = services::simulation::read_fab(path);
   if (!only_simulated) return std::unexpected(only_simulated.error());
@@ -62,18 +97,15 @@ Result<SimulatedFab> read_plant(const std::filesystem::path& path) {
         lines = family_lines(root);
       });
   if (!file) return std::unexpected(file.error());
-  auto made = services::simulation::fab_of(file->model);
-  if (!made) return std::unexpected(made.error());
-  SimulatedFab simulated;
-  simulated.name = file->plant.plant.name;
-  simulated.fab = std::move(made->fab);
-  simulated.given_rule = parse_order_rule(file->policy);
-  for (const std::string& line : made->left_out) simulated.remarks.push_back(line);
-  for (services::simulation::ToolGroup& group : simulated.fab.groups) {
+  auto simulated = simulate_plant(file->model);
+  if (!simulated) return simulated;
+  simulated->name = file->plant.plant.name;
+  simulated->given_rule = parse_order_rule(file->policy);
+  for (services::simulation::ToolGroup& group : simulated->fab.groups) {
     const auto line = lines.find(group.name);
     if (line != lines.end()) group.place = fmt::format("{}:{}", path.string(), line->second);
   }
-  simulated.inputs = {path};
+  simulated->inputs = {path};
   return simulated;
 }
 
@@ -98,6 +130,7 @@ Result<SimulatedFab> read_tables(const FabSource& source) {
   if (!files) return std::unexpected(files.error());
   std::optional<table::DecimalMark> mark;
   if (source.decimal_mark != 0) mark = static_cast<table::DecimalMark>(source.decimal_mark);
+  const std::string name = is_folder ? folder_name(path) : path.stem().string();
   services::simulation::InputReport report;
   auto fab = is_testbed ? read_smt2020(*files, &report) : read_sheets(*files, &report, mark);
   if (!fab) {
@@ -105,10 +138,21 @@ Result<SimulatedFab> read_tables(const FabSource& source) {
                                    is_testbed ? "SMT2020 tables" : "sheets", fab.error().text);
     // An unused column is often the cause of an error.
     for (const std::string& warning : report.warnings) text += "\nwarning: " + warning;
+    services::simulation::InputLog unused;
+    if (!is_testbed && !find_sheets(*files, unused).back().file) {
+      auto line = read_line_sheets(*files, mark);
+      if (line) {
+        line->name = name;
+        for (const auto& [file, bytes] : *files)
+          line->inputs.push_back(is_folder ? path / file : path);
+        return line;
+      }
+      text += "\nnor are they a line's sheets:\n" + line.error().text;
+    }
     return make_error(fab.error().code, text);
   }
   SimulatedFab simulated;
-  simulated.name = is_folder ? folder_name(path) : path.stem().string();
+  simulated.name = name;
   simulated.fab = std::move(*fab);
   simulated.notes = std::move(report.notes);
   simulated.warnings = std::move(report.warnings);

@@ -64,6 +64,16 @@ Result<void> parse_scenario(const std::string& text, planning::ForecastOptions& 
     options.commands.emplace_back(dispatch::SetPolicy{words[1]});
     return {};
   }
+  if (keyword == "hours") {
+    auto hours = stations::parse_hours(text.substr(text.find(keyword) + keyword.size()));
+    if (!hours) {
+      return make_error(Errc::kInvalidArgument,
+                        fmt::format("invalid --with '{}': {}; allowed with --live: {}", text,
+                                    hours.error().text, stations::kHoursSyntax));
+    }
+    options.hours = std::move(*hours);
+    return {};
+  }
   if (keyword == "starts" || keyword == "tools" || keyword == "crew") {
     return make_error(
         Errc::kInvalidArgument,
@@ -81,7 +91,7 @@ Result<void> parse_scenario(const std::string& text, planning::ForecastOptions& 
   }
   return make_error(Errc::kInvalidArgument,
                     fmt::format("invalid --with '{}'; allowed: 'station NAME down 8h', 'rule "
-                                "NAME', 'start NUMBER PRODUCT'",
+                                "NAME', 'start NUMBER PRODUCT', 'hours Mon-Fri 08:00-16:00'",
                                 text));
 }
 

@@ -16,6 +16,7 @@
 #include "services/plant_book/rules/permits.h"
 #include "services/plant_book/rules/recovery.h"
 #include "services/plant_book/rules/track_in_checks.h"
+#include "services/plant_book/rules/working_time.h"
 #include "services/running/scheduling/driver/requests.h"
 
 namespace cohort::services::scheduling {
@@ -64,7 +65,12 @@ std::optional<news::PlantAlarm> alarm_for_track_out(const dispatch::Book& book,
                                                     const dispatch::Order& order) {
   // Long enough for a job that is left in its tool overnight.
   constexpr dispatch::PlantTime kMargin = 16 * stations::kPlantHour;
-  const dispatch::PlantTime limit_ms = (2 * max_planned_time(book, order)) + kMargin;
+  constexpr dispatch::PlantTime kWorkingMargin = 4 * stations::kPlantHour;
+  const stations::WorkCalendar calendar = calendar_of(book, *book.station(order.station));
+  const dispatch::PlantTime limit_ms =
+      calendar.after(order.created_ms + (2 * max_planned_time(book, order)),
+                     calendar.is_continuous() ? kMargin : kWorkingMargin) -
+      order.created_ms;
   if (book.now_ms - order.created_ms <= limit_ms) return std::nullopt;
   const dispatch::Lot& lot = book.active.at(order.lots.front());
   Advice advice{"; if the step is done, run: ", {"lots track-out", {{"lot", lot.id}}}};

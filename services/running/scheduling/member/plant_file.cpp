@@ -29,6 +29,12 @@ void SchedulingService::note_file(std::string refusal) {
 }
 
 void SchedulingService::compare_plant_file() {
+  const stations::CalendarDates& applied = state_.book().book().model.calendar.dates;
+  // A host's tz database is not part of its plant file. `cohort plant apply` updates the rules.
+  if (stations::CalendarDates& own = options_.model.calendar.dates;
+      own.time_zone == applied.time_zone) {
+    own.clock_changes = applied.clock_changes;
+  }
   if (state_.book().book().model == options_.model) return;
   const std::optional<RestartInfo>& info = state_.restart_info();
   if (info && info->is_outdated(options_.file_modified)) {

@@ -136,6 +136,16 @@ client::Message SchedulingService::make_resume(std::uint32_t level) const {
   change.set("restore_id", is_recovered ? 0 : options_.restore_id);
   change.set("pauses", options_.pauses_after_restore).set("restore_cause", options_.restore_cause);
   change.set("first_started_ns", options_.first_started.ns);
+  // The members of a new plant have read the time zone's rules on their own hosts.
+  const stations::CalendarDates& dates = options_.model.calendar.dates;
+  if (state_.position().position == 0 && !dates.clock_changes.empty() &&
+      FeatureSet(level).has(feature::kWorkCalendar)) {
+    client::Message::List rules;
+    for (const stations::ClockChange& each : dates.clock_changes) {
+      rules.emplace_back().set("utc_ms", each.utc_ms).set("offset_ms", each.offset_ms);
+    }
+    change.set("clock_changes", std::move(rules));
+  }
   if (!info) return change;
   const dispatch::PlantTime last_ms = state_.book().book().now_ms;
   const auto outage = info->outage(last_ms, WallTime{change.integer("wall_ns")});
@@ -199,6 +209,15 @@ void SchedulingService::resume(const client::Message& change) {
   const auto level = static_cast<std::uint32_t>(change.integer("level"));
   std::vector<dispatch::Command> commands;
   if (book.level < level) commands.emplace_back(dispatch::UseLevel{level});
+  if (change.has("clock_changes")) {
+    dispatch::ChangeModel same_rules{book.model};
+    std::vector<stations::ClockChange>& rules = same_rules.model.calendar.dates.clock_changes;
+    rules.clear();
+    for (const client::Message& each : change.list("clock_changes")) {
+      rules.push_back({each.integer("utc_ms"), each.integer("offset_ms")});
+    }
+    commands.emplace_back(std::move(same_rules));
+  }
   const FeatureSet features(std::max(book.level, level));
   std::ranges::move(report_loss(state_, features, change, lacks_logs),
                     std::back_inserter(commands));

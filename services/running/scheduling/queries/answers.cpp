@@ -8,6 +8,7 @@
 #include "platform/base/limits.h"
 #include "platform/base/text.h"
 #include "services/catalog/causes.h"
+#include "services/clients/scheduling/shifts/api.h"
 #include "services/clients/station_service/api.h"
 #include "services/plant_book/consequence.h"
 #include "services/plant_book/report.h"
@@ -16,6 +17,7 @@
 #include "services/plant_book/rules/recipe_states.h"
 #include "services/plant_book/rules/routes.h"
 #include "services/plant_book/rules/wafers.h"
+#include "services/plant_book/rules/working_time.h"
 #include "services/plant_book/state/book_codec.h"
 #include "services/plant_book/state/pm_schedule.h"
 #include "services/plant_book/state/stockers.h"
@@ -216,6 +218,25 @@ Result<Cut> cut_for_reply(const Book& book) {
       catalog::cause::kLimitExceeded);
 }
 
+ShiftWindow find_shifts(const SchedulingState& state, const ShiftWindow::Question& question) {
+  const Book& book = state.book().book();
+  const stations::WorkCalendar calendar = calendar_of(book, main_hours(book.model));
+  const std::optional<RestartInfo>& info = state.restart_info();
+  if (calendar.is_continuous() || !info) return {};
+  const double elapsed_ms =
+      (static_cast<double>(question.at.ns) - static_cast<double>(info->wall.ns)) / 1e6;
+  const auto at_ms = static_cast<dispatch::PlantTime>(std::clamp(
+      static_cast<double>(info->plant_ms) + (elapsed_ms * info->clock_factor), -1e13, 1e13));
+  ShiftWindow window;
+  dispatch::PlantTime start_ms = calendar.next_shift_start(at_ms - (4 * stations::kPlantWeek));
+  // Right after a handover, the shift of interest is still the previous one.
+  for (; start_ms <= at_ms - stations::kPlantHour; start_ms = calendar.next_shift_start(start_ms)) {
+    window.from = info->wall_at(start_ms);
+  }
+  window.outlook_ms = calendar.shift_from(start_ms).end_ms - at_ms;
+  return window;
+}
+
 /// A question that asks for less than it could leaves the rest out.
 template <typename Answer>
 typename Answer::Question question_of(const Message& message) {
@@ -236,6 +257,7 @@ Cut cut_of(const Book& book) {
   present.model = book.model;
   present.earlier_routes = book.earlier_routes;
   present.now_ms = book.now_ms;
+  present.utc_origin_ms = book.utc_origin_ms;
   present.policy = book.policy;
   present.stations = book.stations;
   present.plan = book.plan;
@@ -292,12 +314,14 @@ Message answer_from(const SchedulingState& state, const Message& question,
   if (what == Transport::kQuestion) return wire::to_message(transport(state.book()));
   if (what == Materials::kQuestion) return wire::to_message(materials(book));
   if (what == Recipes::kQuestion) return said(recipe_list(book, question_of<Recipes>(question)));
+  if (what == ShiftWindow::kQuestion)
+    return wire::to_message(find_shifts(state, question_of<ShiftWindow>(question)));
   if (what == Cut::kQuestion) return said(cut_for_reply(book));
   return Message().set("error",
                        fmt::format("unknown query '{}'; allowed: lots, lot, why, report, stations, "
                                    "station, families, orders, waiting, rows, materials, recipes, "
                                    "transport, consequence, cut, model, state, trace, locate, "
-                                   "operate, scan, records, basis",
+                                   "operate, scan, records, basis, shifts",
                                    what));
 }
 

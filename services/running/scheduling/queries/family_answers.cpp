@@ -13,7 +13,7 @@ namespace {
 
 using dispatch::Book;
 
-void add_family_tools(const Book& book, std::size_t family, const dispatch::PlantReport& totals,
+void add_family_tools(const Book& book, std::size_t family, dispatch::UtilizationMeter& utilization,
                       FamilyRow& row) {
   std::uint64_t moves = 0;
   for (const std::size_t index : book.stations.of_family(family)) {
@@ -24,7 +24,7 @@ void add_family_tools(const Book& book, std::size_t family, const dispatch::Plan
       if (order != 0) row.in_process += std::ssize(book.orders.at(order).lots);
     }
     moves += tool.moves;
-    row.utilization += dispatch::utilization_of(book, tool, totals);
+    row.utilization += utilization.of(tool);
   }
   if (row.tools > 0) row.utilization /= static_cast<double>(row.tools);
   const stations::EquipmentKind kind = book.model.families[family].kind;
@@ -88,6 +88,7 @@ Families describe_families(const dispatch::PlantBook& plant, const Families::Que
     if (lot.state == dispatch::LotState::kHeld) ++row.held;
   }
   const dispatch::PlantReport totals = dispatch::totals_of(plant);
+  dispatch::UtilizationMeter utilization(book, totals);
   Families answer;
   for (std::size_t number = 0; number < rows.size(); ++number) {
     const stations::Family& family = book.model.families[number];
@@ -99,7 +100,7 @@ Families describe_families(const dispatch::PlantBook& plant, const Families::Que
     if (!question.area.empty() && !is_in_area) continue;
     row.family = family.name;
     row.kind = stations::to_string(family.kind);
-    add_family_tools(book, number, totals, row);
+    add_family_tools(book, number, utilization, row);
     add_family_waits(book, queues.waiting(number), row);
     if (is_fleet) {
       for (const auto& entry : queues.awaiting_move()) add_family_waits(book, *entry.second, row);
