@@ -9,7 +9,7 @@ list(PREPEND libraries dispatch)
 list(TRANSFORM libraries APPEND _instrumented)
 cohort_add_library(plant_sim LAYER plant_sim COLD
   SOURCES cluster.cpp cluster.h context.h floor.cpp floor.h host_files.cpp host_files.h programs.cpp tool_link.cpp tool_link.h
-    CUT commands.cpp commands.h models.cpp models.h random.h scenario.cpp scenario.h
+    CUT calendars.cpp calendars.h commands.cpp commands.h models.cpp models.h random.h scenario.cpp scenario.h
     CUT command_judge.cpp command_judge.h judge.cpp judge.h promises.cpp promises.h approval_judge.h
         order_judge.cpp order_judge.h figure_judge.cpp figure_judge.h
     CUT process_judge.cpp process_judge.h tracked_wafer.h wafer_judge.cpp wafer_judge.h wafer_state.cpp wafer_state.h
@@ -77,7 +77,8 @@ add_test(NAME plant_sim_mixed COMMAND cohort-plant-sim run --seed 50500009 --cou
 add_test(NAME plant_sim_one_host COMMAND cohort-plant-sim run --seed 60000009 --count 12 --keep-going)
 add_test(NAME plant_sim_sheets COMMAND cohort-plant-sim run --with sheets --count 150 --keep-going --coverage)
 add_test(NAME plant_sim_corrections COMMAND cohort-plant-sim run --with correct --count 12 --keep-going)
-set(seed_tests corrections one_host mixed editions wafers sessions manual tool_access seeds upgrades batched rules litho dialects charts records)
+add_test(NAME plant_sim_calendars COMMAND cohort-plant-sim run --with calendar --count 12 --keep-going)
+set(seed_tests calendars corrections one_host mixed editions wafers sessions manual tool_access seeds upgrades batched rules litho dialects charts records)
 list(TRANSFORM seed_tests PREPEND plant_sim_)
 # Seeds from 60,500,001 draw from all features (scenario.h).
 add_test(NAME plant_sim_sample COMMAND cohort-plant-sim run --seed 60500001 --count 8 --keep-going)

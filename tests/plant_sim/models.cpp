@@ -4,6 +4,7 @@
 
 #include "platform/base/feature_table.h"
 #include "stations/model/limits.h"
+#include "tests/plant_sim/calendars.h"
 #include "tests/plant_sim/litho_flow.h"
 #include "tests/plant_sim/manual_line.h"
 #include "tests/plant_sim/rule_generator.h"
@@ -61,6 +62,10 @@ class PlantGenerator {
     if (may_be_manual && !scenario_.has("release3-file")) add_manual_line();
     if (FeatureSet(level).has(feature::kEditions) && scenario_.has("edition")) {
       model_.edition = kLatestEdition;
+    }
+    if (FeatureSet(level).has(feature::kWorkCalendar) && scenario_.has("calendar")) {
+      Random random = stream("calendar");
+      generate_calendar(model_, random);
     }
     file_.policy = static_cast<services::dispatch::Policy>(
         stream("policy").index(stations::kPolicyNames.size()));
@@ -348,6 +353,10 @@ std::vector<std::string> edit_names() {
 }
 
 std::string edit_model(const Scenario& scenario, PlantModel& model, Random& random) {
+  if (scenario.has("calendar") && random.chance(0.4)) {
+    generate_calendar(model, random);
+    return "calendar";
+  }
   if (scenario.has("manual-tools") && random.chance(0.25)) {
     stations::Station& station = random.pick(model.stations);
     station.is_manual = !station.is_manual;

@@ -1,7 +1,9 @@
 #include "tests/plant_sim/promises.h"
 
+#include <memory>
 #include "services/plant_book/rules/routes.h"
 #include "services/plant_book/types/limits.h"
+#include "tests/plant_sim/calendars.h"
 #include "tests/plant_sim/tracked_wafer.h"
 
 namespace cohort::plant_sim {
@@ -90,6 +92,27 @@ struct PromiseBuilder {
     return count;
   }
 
+  /// Expects the product's lot size, and a due date in working time.
+  void expect_defaults(const dispatch::ReleaseLots& command) {
+    const auto model = std::make_shared<const stations::PlantModel>(before.model);
+    const stations::Product* const product = model->product(command.product);
+    if (product == nullptr || before.planned_model) return;
+    const std::size_t first = promises.size();
+    if (command.options.wafers == 0 && product->wafers != 0)
+      expect_lot(command.lot, [=](const Lot& lot) { return lot.wafers.size() == product->wafers; });
+    if (command.options.due_in_ms == 0 && command.due_ms == 0) {
+      expect_due(command.lot, [=](const Lot& lot) {
+        return expected_due_ms(*model, *product, lot.released_ms);
+      });
+    }
+    // A model change may have overtaken the command.
+    for (std::size_t at = first; at < promises.size(); ++at) {
+      promises[at].is_kept = [model, is_kept = promises[at].is_kept](const Book& book) {
+        return is_kept(book) || book.model != *model;
+      };
+    }
+  }
+
   void operator()(const dispatch::ReleaseLots& command) {
     for (const wire::Message& lot : answer.list("lots")) expect_new(lot.text("name"));
     if (command.lot.empty()) return;
@@ -102,6 +125,7 @@ struct PromiseBuilder {
     if (options.due_in_ms != 0) {
       expect_due(command.lot, [=](const Lot& lot) { return lot.released_ms + options.due_in_ms; });
     }
+    if (stations::has_calendar(before.model)) expect_defaults(command);
     expect_reached(command.lot, 0, options.step);
   }
   void operator()(const dispatch::ImportLots& command) {

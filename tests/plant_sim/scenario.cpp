@@ -179,6 +179,17 @@ void add_record_commands(Random random, int length_ms, Scenario& scenario) {
   }
 }
 
+void add_calendar(int length_ms, Scenario& scenario) {
+  Random random(scenario.seed, "calendar");
+  if (!random.chance(0.7)) return;
+  scenario.features.emplace("calendar");
+  for (int count = random.between(3, 10); count > 0; --count) {
+    scenario.events.push_back({random.duration_ms(0, length_ms),
+                               random.pick({"release", "release", "change-plant"}),
+                               random.between<std::uint64_t>(0, 999'999)});
+  }
+}
+
 Scenario generate_sheet_scenario(std::uint64_t seed) {
   Random random(seed, "sheets");
   Scenario scenario{.seed = seed, .hosts = 1, .features = {"sheets"}, .events = {}};
@@ -242,7 +253,7 @@ const std::vector<std::string>& feature_names() {
     names.insert(names.end(),
                  {"dialects", "charts", "records", "start-options", "many-stations",
                   "batched-updates", "litho", "two-person", "manual-tools", "manual-transport",
-                  "wafer-faults", "edition", "release3-file", "sheets"});
+                  "wafer-faults", "edition", "release3-file", "sheets", "calendar"});
     names.insert(names.end(), kRuleFeatures.begin(), kRuleFeatures.end());
     return names;
   }();
@@ -309,6 +320,7 @@ Scenario generate_scenario(std::uint64_t seed) {
   if (seed >= kFirstOneHostSeed)
     add_events({seed, "route edits"}, {"update-routes"}, 2, length_ms, scenario);
   if (seed >= kFirstRecordSeed) add_record_commands({seed, "record commands"}, length_ms, scenario);
+  if (seed >= kFirstCalendarSeed && scenario.has("edition")) add_calendar(length_ms, scenario);
   sort_events(scenario.events);
   return scenario;
 }
@@ -320,6 +332,7 @@ std::vector<std::string> ingredient_names() {
 }
 
 std::uint64_t first_seed_with(const std::string& ingredient) {
+  if (ingredient == "calendar") return kFirstCalendarSeed;
   if (contains(kRecordEvents, ingredient)) return kFirstRecordSeed;
   if (ingredient == "sheets" || contains(kSheetEvents, ingredient)) return kFirstSheetSeed;
   if (contains(kClockEvents, ingredient) || ingredient == "update-routes") return kFirstOneHostSeed;

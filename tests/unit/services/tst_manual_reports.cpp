@@ -206,6 +206,28 @@ class TstManualReports : public QObject {
     QCOMPARE(alarm.facts.lots, std::vector<std::string>{"A"});
   }
 
+  void calendar_makesAlarmsCountWorkingHours() {
+    stations::PlantModel model = manual_line::manual_model();
+    model.calendar.hours = stations::parse_hours("Mon-Fri 08:00-16:00").value();
+    ReportedLine line(model);
+    constexpr PlantTime kFriday = 96 * kPlantHour;
+    constexpr PlantTime kMonday = stations::kPlantWeek;
+    line.advance_to(kFriday + (15 * kPlantHour));
+    line.start("A", 3);
+    line.start("B", 4);
+    line.track_in("A", "WET-1", "30");
+    line.advance_to(kMonday + (11 * kPlantHour));
+    QVERIFY(line.alarms().empty());
+    line.advance_to(kMonday + (12 * kPlantHour));
+    QCOMPARE(line.alarms().at(0).alarm, "plant.stalled.WET-1");
+    QCOMPARE(line.track_out("A", 3), "ok");
+    // Lot B has waited for 24 working hours on Wednesday at 15:00.
+    line.advance_to(kMonday + (62 * kPlantHour));
+    QVERIFY(line.alarms().empty());
+    line.advance_to(kMonday + (64 * kPlantHour));
+    QCOMPARE(line.alarms().at(0).facts.kind, "long-wait");
+  }
+
   void lateEntryThatBrokeARule_isHeld_withItsStationAndARelease() {
     ReportedLine line;
     line.post_start("A", 3);
@@ -272,4 +294,5 @@ class TstManualReports : public QObject {
 };
 
 QTEST_GUILESS_MAIN(TstManualReports)
+#include "stations/model/work_calendar.h"
 #include "tst_manual_reports.moc"

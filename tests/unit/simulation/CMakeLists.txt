@@ -14,6 +14,7 @@ cohort_add_test(tst_simulated_fab_file LABEL unit SOURCES small_fab.h tst_simula
 cohort_add_test(tst_live_model LABEL unit SOURCES tst_live_model.cpp DEPS simulation_config fab_tables stations_config base)
 cohort_add_test(tst_planner_sheets LABEL unit SOURCES small_fab.h tst_planner_sheets.cpp DEPS simulation simulation_config fab_sheets base)
 cohort_add_test(tst_lot_sizes_and_shifts LABEL unit SOURCES small_fab.h tst_lot_sizes_and_shifts.cpp DEPS simulation simulation_config base)
+cohort_add_test(tst_attended_work LABEL unit SOURCES small_fab.h tst_attended_work.cpp DEPS simulation simulation_config stations base)
 cohort_add_test(tst_engine_forecast LABEL unit CUT SOURCES tst_engine_forecast.cpp DEPS planning plant_fab simulation base)
 cohort_add_test(tst_generated_plants LABEL unit SOURCES small_fab.h tst_generated_plants.cpp DEPS planning plant_fab simulation simulation_config base)
 cohort_use_optimized_book(tests-unit-simulation)

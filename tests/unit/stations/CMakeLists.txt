@@ -34,3 +34,4 @@ cohort_add_test(tst_message_forms LABEL unit SOURCES tst_message_forms.cpp DEPS 
 cohort_add_test(tst_tool_access LABEL unit SOURCES tst_tool_access.cpp DEPS tool_host EXTERNAL Boost::headers)
 cohort_add_test(tst_tool_sync LABEL unit SOURCES tst_tool_sync.cpp DEPS tool_host EXTERNAL Boost::headers)
 cohort_add_test(tst_wafer_evidence LABEL unit SOURCES tst_wafer_evidence.cpp DEPS tool_host integration EXTERNAL Boost::headers)
+cohort_add_test(tst_work_calendar LABEL unit SOURCES tst_work_calendar.cpp DEPS plant_sheets stations_config stations base)
