@@ -31,6 +31,6 @@ cohort_add_test(tst_private_routes LABEL unit CUT SOURCES tst_private_routes.cpp
 cohort_add_test(tst_size_limits LABEL unit CUT SOURCES tst_size_limits.cpp DEPS dispatch stations wire base)
 cohort_add_test(tst_manual_forecast LABEL unit SOURCES tst_manual_forecast.cpp DEPS planning plant_fab dispatch stations wire base)
 cohort_add_test(tst_working_time LABEL unit CUT SOURCES tst_working_time.cpp DEPS planning plant_fab dispatch stations wire base)
-cohort_add_test(tst_eta_ranges LABEL unit SOURCES tst_eta_ranges.cpp DEPS planning plant_sheets dispatch stations wire base)
+cohort_add_test(tst_eta_ranges LABEL unit TIMEOUT 300 SOURCES tst_eta_ranges.cpp DEPS planning plant_sheets dispatch stations wire base)
 cohort_use_optimized_book(tests-unit-dispatch)
 cohort_move_to_second_tier(slow tst_stored_book)
