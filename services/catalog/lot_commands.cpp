@@ -64,9 +64,11 @@ void describe_start(Table& table) {
                        FieldType::kNewName, Presence::kOptional, Target::kLot},
                       "default: generated"),
             priority_field(Presence::kOptional),
-            with_hint(integer_field("wafers", "--wafers", "Wafers",
-                                    "number of wafers in each lot (default 25)", kMaxWafers),
-                      "default: a full lot"),
+            with_hint(
+                integer_field("wafers", "--wafers", "Wafers",
+                              "number of wafers in each lot (default: the product's lot size)",
+                              kMaxWafers),
+                "default: a full lot"),
             advanced(with_hint(
                 {"due_in_ms", "--due-in", "Due in",
                  "plant time until the lots are due; negative if overdue (default: the product's "

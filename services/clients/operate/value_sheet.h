@@ -6,7 +6,7 @@
 
 #include "platform/base/result.h"
 #include "services/clients/operate/screen.h"
-#include "services/clients/scheduling/replies/operate.h"
+#include "services/clients/scheduling/replies/api.h"
 
 namespace cohort::services::operate {
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "platform/base/result.h"
-#include "services/clients/scheduling/replies/rows.h"
+#include "services/clients/scheduling/replies/api.h"
 #include "stations/model/plant_model.h"
 
 namespace cohort::services::traveler {

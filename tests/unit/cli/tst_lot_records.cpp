@@ -413,6 +413,22 @@ class TestLotRecords : public QObject {
     QCOMPARE(line.traced("R-17"), "L:wip M:scrapped M:wip");
   }
 
+  void waferThatBrokeInAnAbortedJob_isNotTracedToTheRepeat() {
+    Line line;
+    line.start("L");
+    line.run("L", 3);
+    line.track_in("L");
+    line.send(ScrapWafers{"L", 1, "broke on the chuck"});
+    line.now += kPlantHour;
+    QCOMPARE(line.send(AbortStep{.lot = "L", .step = 4, .reason = "clean the chuck"}), "ok");
+    QCOMPARE(line.send(ResolveLot{.lot = "L", .done = false, .reason = "stripped"}), "ok");
+    QCOMPARE(line.track_in("L", "R-18"), "ok");
+    QCOMPARE(line.traced("R-18"), "L:wip");
+    line.track_out("L");
+    QCOMPARE(line.traced("R-18"), "L:wip");
+    QCOMPARE(line.traced("R-17"), "L:scrapped L:wip");
+  }
+
   void export_leavesOutUndoneValues_andListsInheritedStepsOnce() {
     Line line;
     line.start("L", "Customer==SUM(A1)");

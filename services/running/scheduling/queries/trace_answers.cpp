@@ -50,6 +50,7 @@ struct JobMatch {
   /// Set for an unfinished job, which can share its position with a merge or a scrap.
   std::optional<dispatch::PlantTime> noted_ms;
   Trace::Job job;
+  dispatch::PlantTime earliest_start_ms = 0;  ///< The job did not start before this time.
 };
 
 /// The matching jobs of one wafer.
@@ -154,13 +155,17 @@ class PageTracer {
   void match_records(std::uint64_t lot, const std::vector<dispatch::StepRecord>& steps,
                      const std::vector<dispatch::LotNote>& notes, std::uint32_t position,
                      std::vector<JobMatch>& matches) {
+    dispatch::PlantTime last_unfinished_ms = 0;
     for (const dispatch::LotNote& note : notes) {
-      add_if_matching(job_of(note), "unfinished", {note.history_size, note.at_ms, {}}, matches);
+      add_if_matching(job_of(note), "unfinished",
+                      {note.history_size, note.at_ms, {}, last_unfinished_ms}, matches);
+      if (job_of(note)) last_unfinished_ms = note.at_ms;
       if (note.kind == dispatch::NoteKind::kScrap && !note.station.empty())
         scraps_in_steps_.emplace(lot, note.history_size, note.at_ms);
     }
     for (const dispatch::StepRecord& step : steps) {
-      add_if_matching(job_of(step), "completed", {position++, std::nullopt, {}}, matches);
+      add_if_matching(job_of(step), "completed", {position++, std::nullopt, {}, step.started_ms},
+                      matches);
     }
   }
 
@@ -178,8 +183,10 @@ class PageTracer {
                       is_running ? order->second.station : lot.question.station,
                       details,
                       {std::min(lot.since_ms, book_.now_ms), book_.now_ms}};
-    add_if_matching(job, is_running ? "running" : "unknown",
-                    {dispatch::history_size(lot), std::nullopt, {}}, matches);
+    add_if_matching(
+        job, is_running ? "running" : "unknown",
+        {dispatch::history_size(lot), std::nullopt, {}, is_running ? job.plant_times.first_ms : 0},
+        matches);
   }
 
   void count_records(const dispatch::ArchivedSteps& history) {
@@ -245,8 +252,10 @@ class PageTracer {
     for (std::size_t merges = 0; lot != nullptr && merges <= kMaxTracedMerges; ++merges) {
       const dispatch::WaferMerge* const merge = find_merge(*lot, wafer);
       for (const JobMatch& match : matches_of(*lot)) {
+        // If that job was aborted, the one that repeated the step has the same position.
         const bool broke_in_job =
             scrap != nullptr && match.position == scrap->history_size &&
+            match.earliest_start_ms <= scrap->at_ms &&
             scraps_in_steps_.contains({lot->serial, match.position, scrap->at_ms});
         if (!was_present(match, merge, broke_in_job ? nullptr : scrap)) continue;
         if (found.count++ == 0 || match.job.started < found.first->started) {
