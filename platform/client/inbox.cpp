@@ -23,9 +23,9 @@ bool Inbox::passes(const wire::ClientEvent& event) const {
   return deliver != nullptr && holder_->passes(*deliver);
 }
 
-void Inbox::take(wire::ClientEvent event, std::size_t bytes) {
+void Inbox::take(wire::ClientEvent& event, std::size_t bytes) {
   if (closed_) return;
-  if (late_.empty() && may_handle_()) return admit(std::move(event), bytes);
+  if (late_.empty() && may_handle_()) return admit(event, bytes);
   late_.push_back({std::move(event), bytes});
 }
 
@@ -34,19 +34,19 @@ void Inbox::look_again() {
   while (!closed_ && !late_.empty() && may_handle_()) {
     Waiting next = std::move(late_.front());
     late_.pop_front();
-    admit(std::move(next.event), next.bytes);
+    admit(next.event, next.bytes);
   }
 }
 
-void Inbox::admit(wire::ClientEvent event, std::size_t bytes) {
+void Inbox::admit(wire::ClientEvent& event, std::size_t bytes) {
   if (holder_ != nullptr) {
-    if (passes(event)) return handle({std::move(event), bytes});
+    if (passes(event)) return handle(event, bytes);
     holder_->peek(event);
   }
   const bool nothing_before = !draining_ && holder_ == nullptr && waiting_.empty();
   if (nothing_before && !std::holds_alternative<wire::View>(event)) {  // nearly always
     draining_ = true;
-    handle({std::move(event), bytes});
+    handle(event, bytes);
     draining_ = false;
   } else {
     waiting_.push_back({std::move(event), bytes});
@@ -54,9 +54,9 @@ void Inbox::admit(wire::ClientEvent event, std::size_t bytes) {
   drain();
 }
 
-void Inbox::handle(const Waiting& waiting) {
-  handle_(waiting.event);
-  if (std::holds_alternative<wire::Deliver>(waiting.event)) consumed_(waiting.bytes);
+void Inbox::handle(const wire::ClientEvent& event, std::size_t bytes) {
+  handle_(event);
+  if (std::holds_alternative<wire::Deliver>(event)) consumed_(bytes);
 }
 
 bool Inbox::starts_hold(const wire::ClientEvent& event) {
@@ -80,7 +80,7 @@ void Inbox::begin_hold(Interceptor& holder) {
   }
   waiting_.swap(staying);
   for (std::size_t i = 1; i < waiting_.size(); ++i) holder.peek(waiting_[i].event);
-  for (const Waiting& waiting : passing) handle(waiting);
+  for (const Waiting& waiting : passing) handle(waiting.event, waiting.bytes);
 }
 
 void Inbox::drain() {
@@ -90,7 +90,7 @@ void Inbox::drain() {
     if (starts_hold(waiting_.front().event)) continue;
     const Waiting next = std::move(waiting_.front());
     waiting_.pop_front();
-    handle(next);
+    handle(next.event, next.bytes);
   }
   draining_ = false;
 }

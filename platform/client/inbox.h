@@ -24,8 +24,8 @@ class Inbox {
         consumed_(std::move(consumed)),
         may_handle_(std::move(may_handle)) {}
 
-  /// `bytes`: the record's length.
-  void take(wire::ClientEvent event, std::size_t bytes);
+  /// `bytes`: the record's length. `event` is moved from only if it has to wait.
+  void take(wire::ClientEvent& event, std::size_t bytes);
   void release();
   void look_again();
   /// No record is handled any more.
@@ -39,11 +39,11 @@ class Inbox {
     wire::ClientEvent event;
     std::size_t bytes = 0;
   };
-  void admit(wire::ClientEvent event, std::size_t bytes);
+  void admit(wire::ClientEvent& event, std::size_t bytes);
   bool starts_hold(const wire::ClientEvent& event);
   void begin_hold(Interceptor& holder);
   bool passes(const wire::ClientEvent& event) const;
-  void handle(const Waiting& waiting);
+  void handle(const wire::ClientEvent& event, std::size_t bytes);
   void drain();
 
   Handle handle_;

@@ -37,7 +37,7 @@ void Outbox::uncount(std::size_t cost, bool reserve) {
   if (reserve) reserve_waiting_ -= cost;
 }
 
-void Outbox::send_quiet(wire::Multicast multicast, bool reserve) {
+void Outbox::send_quiet(wire::Multicast&& multicast, bool reserve) {
   if (closed_) return;
   multicast.quiet = true;
   quiet_.push_back({cost_of(multicast), reserve});

@@ -30,7 +30,7 @@ class Outbox {
   void ask_numbered(std::uint64_t token, wire::Multicast multicast, bool reserve, Answer answer);
   /// Sends a quiet multicast, which has no answer. It must not be a large one. Its cost counts
   /// until it has its number.
-  void send_quiet(wire::Multicast multicast, bool reserve);
+  void send_quiet(wire::Multicast&& multicast, bool reserve);
   /// So many of the oldest quiet multicasts have their numbers.
   void numbered(std::uint64_t number);
   /// Sends a request that has no answer, at once. Requires: the protocol allows this request

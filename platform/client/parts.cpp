@@ -2,9 +2,14 @@
 
 #include <utility>
 
+#include "platform/wire/record_stream.h"
+
 namespace cohort::client {
 
 namespace {
+
+/// Maximum size of the reused payload buffer, which a small delivery keeps if it has to wait.
+constexpr std::size_t kMaxSpareBytes = 2048;
 
 /// Hands each record from the daemon to the parts that it concerns.
 struct EventHandler {
@@ -115,12 +120,18 @@ Process::Parts::Parts(wire::ClientLink& link, task::Scheduler& scheduler, wire::
 
 void Process::Parts::on_record(ByteView record) {
   if (session.closed) return;
-  auto event = wire::decode_client_event(record);
+  auto event = wire::decode_client_event(record, spare_payload_);
   if (!event) return close("the daemon sent a malformed record: " + event.error().text);
   if (is_handled_at_once(*event)) return handle(*event);
+  if (assembler.is_whole_delivery(*event)) {
+    inbox.take(*event, record.size());
+    Bytes& payload = std::get<wire::Deliver>(*event).payload;
+    if (payload.capacity() <= kMaxSpareBytes) spare_payload_.swap(payload);
+    return;
+  }
   auto whole = assembler.add(std::move(*event), record.size());
   if (!whole) return close("the daemon sent a malformed record: " + whole.error().text);
-  if (*whole) inbox.take(std::move((*whole)->event), (*whole)->bytes);
+  if (*whole) inbox.take((*whole)->event, (*whole)->bytes);
 }
 
 void Process::Parts::handle(const wire::ClientEvent& event) {

@@ -60,6 +60,8 @@ struct Process::Parts : std::enable_shared_from_this<Process::Parts> {
  private:
   void handle(const wire::ClientEvent& event);
   void consumed(std::uint64_t bytes);
+
+  Bytes spare_payload_;  ///< memory of the last delivery's payload, reused for the next
 };
 
 }  // namespace cohort::client

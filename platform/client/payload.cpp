@@ -1,6 +1,7 @@
 #include "platform/client/payload.h"
 
 #include "platform/wire/codec.h"
+#include "platform/wire/encoded_size.h"
 
 namespace cohort::client {
 
@@ -8,7 +9,9 @@ namespace {
 
 constexpr std::size_t kHeaderRoom = 64;  ///< more than any header takes
 
-void write_header(wire::Encoder& out, const PayloadHeader& header) {
+/// `Out` is an Encoder, or an EncodedSize that only counts the bytes.
+template <typename Out>
+void write_header(Out& out, const PayloadHeader& header) {
   out.u8(static_cast<std::uint8_t>(header.kind));
   if (header.kind != PayloadKind::kPlain) out.varint(header.number);
   if (!header.is_reply()) return;
@@ -21,13 +24,13 @@ void write_header(wire::Encoder& out, const PayloadHeader& header) {
 }  // namespace
 
 std::size_t payload_size(const PayloadHeader& header, const wire::Message& message) {
-  wire::Encoder out;
-  write_header(out, header);
-  return out.size() + message.encoded_size();
+  wire::EncodedSize size;
+  write_header(size, header);
+  return size.total() + message.encoded_size();
 }
 
 Bytes encode_payload(const PayloadHeader& header, const wire::Message& message) {
-  wire::Encoder out;
+  wire::Encoder out{Bytes()};
   // A message may be very long, so it is written only once, into its final place.
   out.expect(kHeaderRoom + message.encoded_size());
   write_header(out, header);

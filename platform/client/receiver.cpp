@@ -42,12 +42,15 @@ void Receiver::deliver(const wire::Deliver& deliver) {
     return;
   }
   Delivery delivery = make_delivery(deliver, std::move(*payload));
+  delivery.view.members.swap(spare_members_);
+  delivery.view.members.clear();
   if (const GroupView* view = book_.view_of(deliver.group)) delivery.view = *view;
   if (session_.muted.contains(delivery.group)) return send_null_reply(delivery);
-  run_entry(std::move(delivery));
+  run_entry(delivery);
+  spare_members_.swap(delivery.view.members);
 }
 
-void Receiver::run_entry(Delivery delivery) {
+void Receiver::run_entry(Delivery& delivery) {
   const Entries::Entry* entry = entries_.find(delivery.entry);
   if (entry == nullptr) {
     return refuse_call(delivery,

@@ -6,6 +6,7 @@
 #include <functional>
 #include <memory>
 #include <string_view>
+#include <vector>
 
 #include "platform/client/listeners.h"
 #include "platform/client/sender.h"
@@ -26,7 +27,8 @@ class Receiver {
   }
 
  private:
-  void run_entry(Delivery delivery);
+  /// Moves `delivery` into the handler if the entry is a task.
+  void run_entry(Delivery& delivery);
   /// If the message is a call request, returns an error to the caller.
   void refuse_call(const Delivery& delivery, std::string_view why);
   /// Reports a rejection to a sender that expects no reply (see Process::on_refused).
@@ -39,6 +41,8 @@ class Receiver {
   Calls& calls_;
   Sender& sender_;
   Listeners<const wire::MessageId&, const Error&> refused_;
+  /// Memory of the last delivery's view, reused for the next.
+  std::vector<ProcessId> spare_members_;
 };
 
 }  // namespace cohort::client

@@ -9,7 +9,7 @@ set(sources
   inspector.h log_reader.cpp log_reader.h long_answers.cpp long_answers.h multicast.cpp multicast.h CUT numbering.cpp numbering.h operator_requests.cpp operator_requests.h path_book.cpp path_book.h plant_changes.cpp plant_changes.h process_numbers.h
   protocols_process.cpp protocols_process.h quorum.cpp quorum.h
   CUT router.cpp router.h sessions.cpp sessions.h stability.cpp stability.h state_digest.h state_fields.h
-  CUT state_of_sites.cpp state_of_streams.cpp stream.h timers.cpp timers.h traffic.h total_order.cpp
+  CUT state_of_sites.cpp state_of_streams.cpp stream.cpp stream.h timers.cpp timers.h traffic.h total_order.cpp
   total_order.h upcalls.h)
 set(sources_of_views
   accusations.cpp accusations.h joining_sites.cpp joining_sites.h leaving_sites.cpp leaving_sites.h next_view.cpp next_view.h

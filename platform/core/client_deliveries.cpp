@@ -67,24 +67,28 @@ void ClientDeliveries::monitor(Client& client, const wire::Monitor& request) {
   clients_.send(client, wire::View{plane_.table().view(request.group), {}, {}, settles_ms()});
 }
 
-void ClientDeliveries::on_message(const wire::MessageId& id, const StreamEntry& entry,
-                                  const GroupTable& table) {
-  const wire::Destinations& destinations = entry.head.destinations;
+void ClientDeliveries::on_messages(const wire::MessageId& first, std::uint64_t count,
+                                   const Stream& stream, const GroupTable& table) {
+  const wire::MessageHead& head = stream.find(first.number)->head;
+  const wire::Destinations& destinations = head.destinations;
   for (const LocalRecipient& recipient : local_recipients(context_.self, destinations, table)) {
     Client* client = clients_.find(recipient.process);
     if (client == nullptr || client->closing) continue;
     wire::Deliver deliver;
-    deliver.id = id;
-    deliver.sender = entry.head.sender;
-    deliver.order = entry.head.order;
+    deliver.id = first;
+    deliver.sender = head.sender;
+    deliver.order = head.order;
     deliver.group = recipient.group;
     deliver.view = recipient.view;
     deliver.destinations = destinations;
-    deliver.entry = entry.head.entry;
-    if (destinations.groups.size() > 1 && COHORT_MUTANT("one_copy_a_group")) {
-      send(*client, deliver, entry.payload);
+    deliver.entry = head.entry;
+    for (; deliver.id.number < first.number + count; ++deliver.id.number) {
+      const ByteView payload = stream.find(deliver.id.number)->payload;
+      if (destinations.groups.size() > 1 && COHORT_MUTANT("one_copy_a_group")) {
+        send(*client, deliver, payload);
+      }
+      send(*client, deliver, payload);
     }
-    send(*client, std::move(deliver), entry.payload);
   }
 }
 
@@ -101,12 +105,12 @@ void ClientDeliveries::on_gbcast(const wire::MessageId& id, const wire::Change& 
     deliver.view = group.view_number;
     deliver.destinations.groups = {change.group};
     deliver.entry = change.entry;
-    send(*client, std::move(deliver), change.payload);
+    send(*client, deliver, change.payload);
   }
 }
 
-void ClientDeliveries::send(Client& client, wire::Deliver deliver, const Bytes& payload) {
-  backlog_.on_sent(client, wire::append_delivery(client.outgoing, std::move(deliver), payload,
+void ClientDeliveries::send(Client& client, const wire::Deliver& deliver, ByteView payload) {
+  backlog_.on_sent(client, wire::append_delivery(client.outgoing, deliver, payload,
                                                  plane_.flow().limits().part));
 }
 

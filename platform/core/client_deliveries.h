@@ -41,7 +41,8 @@ class ClientDeliveries {
   /// Subscribes the client to a group's views, or unsubscribes it.
   void monitor(Client& client, const wire::Monitor& request);
 
-  void on_message(const wire::MessageId& id, const StreamEntry& entry, const GroupTable& table);
+  void on_messages(const wire::MessageId& first, std::uint64_t count, const Stream& stream,
+                   const GroupTable& table);
   void on_gbcast(const wire::MessageId& id, const wire::Change& change, const Group& group);
   void on_group_views(const std::vector<GroupChange>& changes);
   void on_site_view(const SiteViewChange& change);
@@ -50,7 +51,7 @@ class ClientDeliveries {
   void add_to(StateDigest& digest) const;
 
  private:
-  void send(Client& client, wire::Deliver deliver, const Bytes& payload);
+  void send(Client& client, const wire::Deliver& deliver, ByteView payload);
   std::uint64_t settles_ms() const;
 
   const Context& context_;

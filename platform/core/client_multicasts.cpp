@@ -59,14 +59,12 @@ bool ClientMulticasts::start(Client& client, wire::Multicast& request) {
   const bool durable = request.safety == wire::Safety::kDurable;
   if (durable && !logs_.has_room()) return false;
   if (durable && !logs_.may_be_durable(client, request)) return true;
-  const std::uint64_t token = request.token;
-  const bool quiet = request.quiet;
-  const GroupId group = durable ? request.destinations.groups.front() : GroupId{};
-  if (quiet) clients_.count_quiet(client, request.payload.size());
+  if (request.quiet) clients_.count_quiet(client, request.payload.size());
   traffic_.count(request.order, request.payload.size());
-  NumberedMulticast numbered = plane_.send(client.process, std::move(request));
-  if (durable) logs_.await_outcome(client, numbered.id, group);
-  if (!quiet) report_number(client, token, numbered.id, std::move(numbered.recipients));
+  NumberedMulticast numbered = plane_.send(client.process, request);
+  if (durable) logs_.await_outcome(client, numbered.id, request.destinations.groups.front());
+  if (!request.quiet)
+    report_number(client, request.token, numbered.id, std::move(numbered.recipients));
   return true;
 }
 

@@ -42,7 +42,7 @@ class ClientMulticasts {
   void on_part(Client& client, const wire::MulticastPart& part);
 
   /// Assigns a sequence number to the multicast or rejects it. Returns false if it must be retried
-  /// later.
+  /// later. Modifies only the payload of `request`.
   bool start(Client& client, wire::Multicast& request);
   bool start(Client& client, const std::shared_ptr<LargeSend>& large);
   /// Discards a large multicast whose client has disconnected.

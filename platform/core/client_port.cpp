@@ -90,6 +90,7 @@ void ClientPort::on_frame(const ClientFrame& frame) {
   Client* const client = clients_.find(frame.client);
   if (client == nullptr) return;
   ByteView records = frame.records;
+  Bytes spare;
   while (!client->closing && !records.empty()) {
     const auto record = wire::take_record(records);
     if (!record) return clients_.close(*client, Errc::kMalformed, "incomplete record");
@@ -97,16 +98,17 @@ void ClientPort::on_frame(const ClientFrame& frame) {
       return clients_.close(*client, Errc::kLimit,
                             "the record exceeds " + std::to_string(limits::kFrameBytes) + " bytes");
     }
-    auto request = wire::decode_client_request(*record);
+    auto request = wire::decode_client_request(*record, spare);
     if (!request) {
       COHORT_PROBE("client.garbage");
       return clients_.close(*client, Errc::kMalformed, "malformed record: " + request.error().text);
     }
-    take(*client, std::move(*request), record->size());
+    take(*client, *request, record->size());
+    if (auto* multicast = std::get_if<wire::Multicast>(&*request)) spare.swap(multicast->payload);
   }
 }
 
-void ClientPort::take(Client& client, ClientRequest request, std::size_t bytes) {
+void ClientPort::take(Client& client, ClientRequest& request, std::size_t bytes) {
   if (const auto* hello = std::get_if<wire::Hello>(&request)) return take_hello(client, *hello);
   if (client.hello && take_before_welcome(client, request)) return;
   if (!client.process.valid()) {
@@ -117,7 +119,7 @@ void ClientPort::take(Client& client, ClientRequest request, std::size_t bytes) 
   const bool joins = std::holds_alternative<wire::JoinGroup>(request) ||
                      std::holds_alternative<wire::CreateGroup>(request);
   if (joins && !clients_.release_operator_slot(client)) return;
-  if (!take_at_once(client, request)) requests_.add(client, std::move(request), bytes);
+  if (!take_at_once(client, request)) requests_.add(client, request, bytes);
 }
 
 void ClientPort::take_hello(Client& client, const wire::Hello& hello) {
@@ -226,10 +228,11 @@ void ClientPort::on_agreed(const wire::MessageId& id, const StreamEntry& entry,
   durable_.on_agreed(id, entry, table);
 }
 
-void ClientPort::on_message(const wire::MessageId& id, const StreamEntry& entry,
-                            const GroupTable& table) {
-  if (entry.head.safety == wire::Safety::kDurable) durable_.on_delivered(id, entry, table);
-  deliveries_.on_message(id, entry, table);
+void ClientPort::on_messages(const wire::MessageId& first, std::uint64_t count,
+                             const Stream& stream, const GroupTable& table) {
+  const StreamEntry& entry = *stream.find(first.number);
+  if (entry.head.safety == wire::Safety::kDurable) durable_.on_delivered(first, entry, table);
+  deliveries_.on_messages(first, count, stream, table);
 }
 
 void ClientPort::on_switch(const wire::Opening& opening) {

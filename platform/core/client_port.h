@@ -60,8 +60,8 @@ class ClientPort : public Upcalls {
   // ---- upcalls of the data plane
   void on_agreed(const wire::MessageId& id, const StreamEntry& entry,
                  const GroupTable& table) override;
-  void on_message(const wire::MessageId& id, const StreamEntry& entry,
-                  const GroupTable& table) override;
+  void on_messages(const wire::MessageId& first, std::uint64_t count, const Stream& stream,
+                   const GroupTable& table) override;
   void on_switch(const wire::Opening& opening) override;
   void on_change(const wire::Change& change, const ChangeOutcome& outcome, std::uint64_t view,
                  const GroupTable& table) override;
@@ -107,7 +107,7 @@ class ClientPort : public Upcalls {
   void add_to(StateDigest& digest) const;
 
  private:
-  void take(Client& client, wire::ClientRequest request, std::size_t bytes);
+  void take(Client& client, wire::ClientRequest& request, std::size_t bytes);
   void take_hello(Client& client, const wire::Hello& hello);
   /// Answers requests that are allowed before the welcome too. False: it is another request.
   bool take_before_welcome(Client& client, const wire::ClientRequest& request);

@@ -7,10 +7,51 @@
 #include "platform/core/client_logs.h"
 #include "platform/core/client_sessions.h"
 #include "platform/core/data_plane.h"
+#include "platform/wire/codec.h"
 
 namespace cohort::core {
 
-void ClientRequests::add(Client& client, wire::ClientRequest request, std::size_t bytes) {
+namespace {
+
+/// Appends the multicast to the repeats of the last request. Returns false if it is no repeat.
+bool append_repeat(RequestQueue::Request& last, const wire::Multicast& next, std::size_t bytes) {
+  const auto* first = std::get_if<wire::Multicast>(&last.request);
+  // Repeats are freed together, so a request that is never finished must not keep growing.
+  if (first == nullptr || last.large || last.repeats.size() >= limits::kFrameBytes ||
+      next.payload.size() > kMaxPackedPayloadBytes) {
+    return false;
+  }
+  if (next.order != first->order || next.safety != first->safety || next.entry != first->entry ||
+      next.quiet != first->quiet || next.reply != first->reply ||
+      next.destinations != first->destinations) {
+    return false;
+  }
+  wire::Encoder out(std::move(last.repeats));
+  out.varint(next.token);
+  out.varint(bytes);
+  out.bytes(next.payload);
+  last.repeats = out.take();
+  return true;
+}
+
+/// Replaces a finished request by its next repeat. Returns false if there is none.
+bool load_repeat(RequestQueue::Request& request) {
+  if (request.repeats_read == request.repeats.size()) return false;
+  auto& multicast = std::get<wire::Multicast>(request.request);
+  wire::Decoder in(ByteView(request.repeats).subspan(request.repeats_read));
+  multicast.token = in.varint();
+  request.bytes = in.varint();
+  const ByteView payload = in.bytes(kMaxPackedPayloadBytes);
+  // The memory of a large payload must not end up in a stream with a small one.
+  if (multicast.payload.capacity() > kMaxPackedPayloadBytes) multicast.payload = Bytes();
+  multicast.payload.assign(payload.begin(), payload.end());
+  request.repeats_read = request.repeats.size() - in.left();
+  return true;
+}
+
+}  // namespace
+
+void ClientRequests::add(Client& client, wire::ClientRequest& request, std::size_t bytes) {
   if (client.incoming.large) {
     return clients_.close(client, Errc::kMalformed,
                           "request received between the parts of a multicast");
@@ -19,11 +60,13 @@ void ClientRequests::add(Client& client, wire::ClientRequest request, std::size_
   if (client.requests.bytes > 2 * limits::kUnnumberedBytesPerClient) {
     return clients_.close(client, Errc::kLimit, "the client exceeded its send window");
   }
+  std::deque<RequestQueue::Request>& waiting = client.requests.waiting;
   std::shared_ptr<LargeSend> large;
   if (auto* multicast = std::get_if<wire::Multicast>(&request)) {
     large = multicasts_.receive_large(client, *multicast);
+    if (!large && !waiting.empty() && append_repeat(waiting.back(), *multicast, bytes)) return;
   }
-  client.requests.waiting.push_back({std::move(request), bytes, std::move(large)});
+  waiting.emplace_back(std::move(request), bytes, std::move(large));
 }
 
 void ClientRequests::pump(Client& client) {
@@ -32,7 +75,7 @@ void ClientRequests::pump(Client& client) {
   while (!queue.waiting.empty() && !client.changes.waits_for) {
     if (!start(client, queue.waiting.front())) return;
     queue.bytes -= queue.waiting.front().bytes;
-    queue.waiting.pop_front();
+    if (!load_repeat(queue.waiting.front())) queue.waiting.pop_front();
   }
 }
 

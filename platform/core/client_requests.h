@@ -27,6 +27,10 @@ struct RequestQueue {
     wire::ClientRequest request;
     std::size_t bytes = 0;
     std::shared_ptr<LargeSend> large;  ///< large multicast moved out of `request`, if any
+    /// Small multicasts that follow `request` and differ from it only in token and payload. Each is
+    /// encoded as its token, the length of its record, and its payload.
+    Bytes repeats = {};
+    std::size_t repeats_read = 0;  ///< bytes of `repeats` that have been moved into `request`
   };
   /// A pending flush, and the position that all destinations must reach to complete it.
   struct Flush {
@@ -48,7 +52,8 @@ class ClientRequests {
       : clients_(clients), changes_(changes), logs_(logs), multicasts_(multicasts), plane_(plane) {}
 
   /// Queues a request. Disconnects the client if the request exceeds its flow-control window.
-  void add(Client& client, wire::ClientRequest request, std::size_t bytes);
+  /// `request` may be moved from.
+  void add(Client& client, wire::ClientRequest& request, std::size_t bytes);
   /// Executes queued requests until one has to wait.
   void pump(Client& client);
   void complete_flushes(Client& client);

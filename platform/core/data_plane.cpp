@@ -69,7 +69,7 @@ void DataPlane::resubmit_owed() {
   }
 }
 
-void DataPlane::on_stream(std::size_t rank, StreamFrame frame) {
+void DataPlane::on_stream(std::size_t rank, StreamFrame&& frame) {
   if (frozen_ && !COHORT_MUTANT("deliver_after_promise")) return;
   if (frame.head.vector.size() != members_.size()) return;
   if (frame.epoch > epochs_.sending()) {
@@ -193,8 +193,10 @@ void DataPlane::give_places() {
     const std::size_t end = std::min(places.size(), at + batch);
     frame.entries.assign(places.begin() + static_cast<std::ptrdiff_t>(at),
                          places.begin() + static_cast<std::ptrdiff_t>(end));
+    const SharedBytes encoded =
+        std::make_shared<const Bytes>(wire::encode(wire::PeerFrame(std::move(frame))));
     for (std::size_t peer = 1; peer < members_.size(); ++peer) {
-      sessions_.send(members_[peer].site, Channel::kData, frame);
+      sessions_.send(members_[peer].site, Channel::kData, encoded);
     }
   }
 }
@@ -226,12 +228,28 @@ void DataPlane::deliver_all(const Delivery::Rules& first_rules) {
   Delivery delivery(multicast_, order_, stability_);
   std::size_t origin = 0;
   std::uint64_t number = 0;
+  // Consecutive messages of one run (stream.h) are reported to the clients' side together.
+  struct {
+    const wire::MessageHead* head = nullptr;
+    std::size_t origin = 0;
+    std::uint64_t first = 0;
+    std::uint64_t count = 0;
+  } run;
+  const auto report_run = [this, &run] {
+    if (run.count == 0) return;
+    upcalls_.on_messages({members_[run.origin], view_, run.first}, run.count,
+                         multicast_.stream(run.origin), table());
+    run = {};
+  };
   while (true) {
     const Delivery::Step step = delivery.next(rules, origin, number);
-    if (step == Delivery::Step::kBlocked) return;
+    if (step == Delivery::Step::kBlocked) return report_run();
     const StreamEntry* entry = multicast_.stream(origin).find(number);
+    if (&entry->head != run.head) report_run();
     if (step == Delivery::Step::kMessage) {
-      upcalls_.on_message({members_[origin], view_, number}, *entry, table());
+      if (run.count == 0) run = {&entry->head, origin, number, 0};
+      ++run.count;
+      if (entry->head.safety == wire::Safety::kDurable) report_run();
       continue;
     }
     if (rules.closing || entry->kind != wire::EntryKind::kMarker) continue;

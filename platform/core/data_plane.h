@@ -49,7 +49,7 @@ class DataPlane {
   void resubmit_owed();
 
   // ---- frames of this view, from the member with this rank
-  void on_stream(std::size_t rank, wire::StreamFrame frame);
+  void on_stream(std::size_t rank, wire::StreamFrame&& frame);
   void on_fragment(std::size_t rank, const wire::Fragment& fragment);
   void on_fragment_drop(std::size_t rank, const wire::FragmentDrop& drop);
   void on_order(std::size_t rank, const wire::OrderFrame& frame);
@@ -63,8 +63,9 @@ class DataPlane {
   bool may_send(const wire::Multicast& request, std::size_t payload_bytes) const {
     return has_table() && !frozen_ && numbering_.may_send(request, payload_bytes);
   }
-  NumberedMulticast send(ProcessId sender, wire::Multicast request) {
-    return numbering_.send(sender, std::move(request));
+  /// Numbers and sends the multicast. Its payload may be moved from.
+  NumberedMulticast send(ProcessId sender, wire::Multicast& request) {
+    return numbering_.send(sender, request);
   }
   /// A large multicast: begin() once there is room, then send() when it is ready.
   FragmentSender& fragments() { return numbering_.fragments(); }

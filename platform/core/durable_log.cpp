@@ -173,7 +173,7 @@ void DurableLog::write_update(const wire::MessageId& id, const StreamEntry& entr
   record.entry = entry.head.entry;
   const auto& members = group.members;
   record.flag = std::find(members.begin(), members.end(), record.sender) == members.end();
-  record.bytes = entry.payload;
+  record.bytes.assign(entry.payload.begin(), entry.payload.end());
   write(group.name, record, [this, id] { on_written(id); });
 }
 

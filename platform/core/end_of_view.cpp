@@ -15,7 +15,8 @@ using wire::EntryKind;
 
 namespace {
 
-wire::EntryReport report_of(std::size_t origin, std::uint64_t number, const StreamEntry& entry) {
+wire::EntryReport report_of(std::size_t origin, std::uint64_t number, const Stream& stream) {
+  const StreamEntry& entry = *stream.find(number);
   wire::EntryReport report;
   report.place = {static_cast<std::uint32_t>(origin), number};
   report.epoch = entry.epoch;
@@ -23,7 +24,7 @@ wire::EntryReport report_of(std::size_t origin, std::uint64_t number, const Stre
   report.total = message && entry.head.order == wire::Order::kTotal;
   report.held = entry.kind != EntryKind::kHeader;
   report.destinations = entry.head.destination_sites;
-  report.vector = entry.head.vector;
+  report.vector = stream.vector_of(number);
   report.order_prefix = entry.head.order_prefix;
   return report;
 }
@@ -47,8 +48,8 @@ wire::Report EndOfView::report(const TotalOrder& order, const Epochs& epochs) co
   for (std::size_t origin = 0; origin < multicast_.sites(); ++origin) {
     const Stream& stream = multicast_.stream(origin);
     for (std::uint64_t n = stream.floor() + 1; n <= stream.received(); ++n) {
-      const StreamEntry& entry = *stream.find(n);
-      if (entry.kind != EntryKind::kSkip) report.entries.push_back(report_of(origin, n, entry));
+      if (stream.find(n)->kind == EntryKind::kSkip) continue;
+      report.entries.push_back(report_of(origin, n, stream));
     }
   }
   report.order_floor = order.floor();
@@ -117,18 +118,17 @@ void EndOfView::fill_to_cut(const wire::ViewValue& value) {
     stream.truncate(value.cut[origin]);
     while (stream.received() < value.cut[origin]) {
       const wire::StreamPlace place{static_cast<std::uint32_t>(origin), stream.received() + 1};
-      StreamEntry entry;
+      wire::StreamFrame entry;
+      entry.kind = EntryKind::kSkip;
       const auto found = fetched_.find(place);
       const bool held = found != fetched_.end() && inside.contains(place);
       if (found != fetched_.end() && !inside.contains(place)) COHORT_PROBE("view.fetched_in_vain");
       if (held && !COHORT_MUTANT("skip_hole_exchange")) {
-        entry.kind = found->second.kind;
-        entry.epoch = found->second.epoch;
-        entry.head = found->second.head;
-        entry.payload = found->second.payload;
+        entry = found->second;
       } else {
         COHORT_PROBE("view.hole_skipped");
       }
+      entry.first = entry.number = place.number;
       stream.append(std::move(entry));
     }
   }

@@ -17,26 +17,6 @@ namespace {
 /// does not wait for them.
 constexpr std::size_t kWaitingSkipBytes = 64 * 1024;
 
-StreamFrame make_frame(std::uint64_t view, std::uint64_t number, const StreamEntry& entry,
-                       EntryKind kind) {
-  StreamFrame frame;
-  frame.view = view;
-  frame.epoch = entry.epoch;
-  frame.number = number;
-  frame.first = number;
-  frame.kind = kind;
-  frame.head = entry.head;
-  return frame;
-}
-
-void add_payload(StreamFrame& frame, const StreamEntry& entry, FragmentSender::Tail tail) {
-  if (frame.kind != EntryKind::kMessage) return;
-  frame.transfer = tail.transfer;
-  frame.before = tail.before;
-  const auto from = entry.payload.begin() + static_cast<std::ptrdiff_t>(tail.before);
-  frame.payload.assign(from, entry.payload.end());
-}
-
 }  // namespace
 
 void Multicast::install(std::uint64_t view, const std::vector<SiteLife>& members,
@@ -44,45 +24,40 @@ void Multicast::install(std::uint64_t view, const std::vector<SiteLife>& members
   view_ = view;
   members_ = members;
   rank_ = rank;
-  streams_.assign(members.size(), Stream());
+  streams_.clear();
+  for (std::size_t origin = 0; origin < members.size(); ++origin) streams_.emplace_back(origin);
   gathered_.assign(members.size(), Gathered());
   waiting_ = Waiting();
 }
 
-std::uint64_t Multicast::number(wire::MessageHead head, Bytes payload, std::uint64_t epoch,
+std::uint64_t Multicast::number(wire::MessageHead& head, Bytes& payload, std::uint64_t epoch,
                                 std::uint64_t order_prefix, FragmentSender::Tail tail) {
-  StreamEntry entry;
-  entry.kind = EntryKind::kMessage;
-  entry.epoch = epoch;
-  entry.head = std::move(head);
-  entry.head.vector = named();
-  if (COHORT_MUTANT("send_without_vector")) entry.head.vector.assign(members_.size(), 0);
-  entry.head.vector[rank_] = streams_[rank_].received();
-  entry.head.order_prefix = order_prefix;
-  entry.payload = std::move(payload);
-  return append_own(std::move(entry), tail);
-}
-
-void Multicast::number_marker(std::uint64_t epoch, std::uint64_t order_prefix) {
-  StreamEntry entry;
-  entry.kind = EntryKind::kMarker;
-  entry.epoch = epoch;
-  entry.head.vector = named();
-  entry.head.vector[rank_] = streams_[rank_].received();
-  entry.head.order_prefix = order_prefix;
-  append_own(std::move(entry), {});
-}
-
-std::uint64_t Multicast::append_own(StreamEntry entry, FragmentSender::Tail tail) {
-  const std::uint64_t number = streams_[rank_].received() + 1;
-  note_skips(entry);
-  send_to_others(number, entry, tail);
-  streams_[rank_].append(std::move(entry));
+  set_past(head, order_prefix);
+  if (COHORT_MUTANT("send_without_vector")) head.vector.assign(members_.size(), 0);
+  const std::uint64_t number = send_to_others({EntryKind::kMessage, epoch, head, payload}, tail);
+  streams_[rank_].append_message(epoch, head, payload);
   return number;
 }
 
-void Multicast::send_to_others(std::uint64_t number, const StreamEntry& entry,
-                               FragmentSender::Tail tail) {
+void Multicast::number_marker(std::uint64_t epoch, std::uint64_t order_prefix) {
+  StreamFrame marker;
+  marker.kind = EntryKind::kMarker;
+  marker.epoch = epoch;
+  set_past(marker.head, order_prefix);
+  marker.first = marker.number = send_to_others({marker.kind, epoch, marker.head, {}}, {});
+  streams_[rank_].append(std::move(marker));
+}
+
+void Multicast::set_past(wire::MessageHead& head, std::uint64_t order_prefix) const {
+  head.vector.clear();
+  for (const Stream& stream : streams_) head.vector.push_back(stream.named());
+  head.vector[rank_] = streams_[rank_].received();
+  head.order_prefix = order_prefix;
+}
+
+std::uint64_t Multicast::send_to_others(const StreamEntry& entry, FragmentSender::Tail tail) {
+  const std::uint64_t number = streams_[rank_].received() + 1;
+  note_skips(entry);
   const bool marker = entry.kind == EntryKind::kMarker;
   const bool total = entry.head.order == wire::Order::kTotal && !marker;
   for (std::size_t peer = 0; peer < members_.size(); ++peer) {
@@ -100,10 +75,11 @@ void Multicast::send_to_others(std::uint64_t number, const StreamEntry& entry,
     if (kind == EntryKind::kMessage) {
       next.transfer = tail.transfer;
       next.before = tail.before;
-      next.payload = ByteView(entry.payload).subspan(tail.before);
+      next.payload = entry.payload.subspan(tail.before);
     }
     add(peer, next, entry.head);
   }
+  return number;
 }
 
 /// A number that went to one site alone is known there and here, and that site does not name it.
@@ -180,26 +156,9 @@ void Multicast::flush_all() {
   waiting_ = Waiting();
 }
 
-bool Multicast::receive(std::size_t origin, StreamFrame frame) {
-  Stream& stream = streams_[origin];
-  if (frame.first != stream.received() + 1) return false;
-  for (std::uint64_t number = frame.first; number < frame.number; ++number) {
-    StreamEntry skip;
-    skip.epoch = frame.epoch;
-    // The first number may wait for the causes of the last, because the origin makes only such runs
-    // (may_extend).
-    if (number == frame.first) {
-      skip.head.vector = frame.head.vector;
-      skip.head.order_prefix = frame.head.order_prefix;
-    }
-    stream.append(std::move(skip));
-  }
-  StreamEntry entry;
-  entry.kind = frame.kind;
-  entry.epoch = frame.epoch;
-  entry.head = std::move(frame.head);
-  entry.payload = std::move(frame.payload);
-  stream.append(std::move(entry));
+bool Multicast::receive(std::size_t origin, StreamFrame&& frame) {
+  if (frame.first != streams_[origin].received() + 1) return false;
+  streams_[origin].append(std::move(frame));
   return true;
 }
 
@@ -238,8 +197,15 @@ std::optional<StreamFrame> Multicast::frame_of(std::size_t origin, std::uint64_t
     COHORT_PROBE("view.entry_of_others");
     kind = EntryKind::kSkip;
   }
-  StreamFrame frame = make_frame(view_, number, *entry, kind);
-  add_payload(frame, *entry, {});
+  StreamFrame frame;
+  frame.view = view_;
+  frame.epoch = entry->epoch;
+  frame.first = frame.number = number;
+  frame.kind = kind;
+  frame.head = entry->head;
+  frame.head.vector = streams_[origin].vector_of(number);
+  if (kind == EntryKind::kMessage)
+    frame.payload.assign(entry->payload.begin(), entry->payload.end());
   return frame;
 }
 

@@ -32,7 +32,8 @@ class Multicast {
 
   /// Gives the message the next number and sends it. `head.vector` and `order_prefix` are filled in
   /// here. `tail`: the part of a large payload that its destinations have in fragments.
-  std::uint64_t number(wire::MessageHead head, Bytes payload, std::uint64_t epoch,
+  /// `payload` may be moved from.
+  std::uint64_t number(wire::MessageHead& head, Bytes& payload, std::uint64_t epoch,
                        std::uint64_t order_prefix, FragmentSender::Tail tail = {});
   void number_marker(std::uint64_t epoch, std::uint64_t order_prefix);
   /// Sends what has been gathered, except skips that may wait. Called before a frame leaves that
@@ -42,7 +43,7 @@ class Multicast {
   void flush_all();
 
   /// False: not the next number (a repeat is ignored by the caller, a gap is the peer's fault).
-  bool receive(std::size_t origin, wire::StreamFrame frame);
+  bool receive(std::size_t origin, wire::StreamFrame&& frame);
 
   std::size_t sites() const { return streams_.size(); }
   std::size_t rank() const { return rank_; }
@@ -84,8 +85,9 @@ class Multicast {
   };
 
   void note_skips(const StreamEntry& entry);
-  std::uint64_t append_own(StreamEntry entry, FragmentSender::Tail tail);
-  void send_to_others(std::uint64_t number, const StreamEntry& entry, FragmentSender::Tail tail);
+  void set_past(wire::MessageHead& head, std::uint64_t order_prefix) const;
+  /// Sends the entry with this site's next number, and returns that number.
+  std::uint64_t send_to_others(const StreamEntry& entry, FragmentSender::Tail tail);
   void add_skip(std::size_t peer, std::uint64_t number, const StreamEntry& entry);
   bool may_extend(const PendingSkip& skip, const StreamEntry& entry) const;
   void add_pending_skip(std::size_t peer);

@@ -78,7 +78,7 @@ bool Numbering::may_send(const wire::Multicast& request, std::size_t payload_byt
   return true;
 }
 
-NumberedMulticast Numbering::number(ProcessId sender, wire::Multicast request,
+NumberedMulticast Numbering::number(ProcessId sender, wire::Multicast& request,
                                     FragmentSender::Tail tail) {
   wire::MessageHead head;
   head.order = request.order;
@@ -88,20 +88,20 @@ NumberedMulticast Numbering::number(ProcessId sender, wire::Multicast request,
   head.entry = request.entry;
   NumberedMulticast numbered;
   if (!request.quiet) numbered.recipients = recipients_of(request.destinations);
-  head.destinations = std::move(request.destinations);
+  head.destinations = request.destinations;
   const std::size_t own = multicast_.rank();
   // If this site is a destination of a durable message, it can log the message before delivery.
   const bool look_ahead =
       request.safety == wire::Safety::kDurable && wire::contains(head.destination_sites, own);
   numbered.id = {self_, view_,
-                 multicast_.number(std::move(head), std::move(request.payload),
-                                   basis_.epochs.sending(), basis_.order.passed(), tail)};
+                 multicast_.number(head, request.payload, basis_.epochs.sending(),
+                                   basis_.order.passed(), tail)};
   if (look_ahead) agreed_.want(own, numbered.id.number);
   return numbered;
 }
 
-NumberedMulticast Numbering::send(ProcessId sender, wire::Multicast request) {
-  return number(sender, std::move(request), {});
+NumberedMulticast Numbering::send(ProcessId sender, wire::Multicast& request) {
+  return number(sender, request, {});
 }
 
 void Numbering::pump_fragments() {
@@ -118,7 +118,7 @@ NumberedMulticast Numbering::send(LargeSend& large) {
   const wire::SiteSet sites = sites_of(large.request.destinations);
   const FragmentSender::Tail tail = fragments_.take(large, sites);
   COHORT_PROBE("fragments.numbered");
-  return number(large.sender, std::move(large.request), tail);
+  return number(large.sender, large.request, tail);
 }
 
 void Numbering::add_to(StateDigest& digest) const {

@@ -45,7 +45,8 @@ class Numbering {
   /// Returns true if a multicast of this size can be assigned a sequence number now. Replies are
   /// not blocked by slow members.
   bool may_send(const wire::Multicast& request, std::size_t payload_bytes) const;
-  NumberedMulticast send(ProcessId sender, wire::Multicast request);
+  /// Numbers and sends the multicast. Its payload may be moved from.
+  NumberedMulticast send(ProcessId sender, wire::Multicast& request);
 
   // ---- Large messages
   // Start the transfer with fragments(), then call send() once ready() returns true.
@@ -59,7 +60,7 @@ class Numbering {
   void add_to(StateDigest& digest) const;
 
  private:
-  NumberedMulticast number(ProcessId sender, wire::Multicast request, FragmentSender::Tail tail);
+  NumberedMulticast number(ProcessId sender, wire::Multicast& request, FragmentSender::Tail tail);
   wire::SiteSet sites_of(const wire::Destinations& destinations) const;
   std::vector<ProcessId> recipients_of(const wire::Destinations& destinations) const;
 

@@ -7,10 +7,6 @@
 
 namespace cohort::core {
 
-void Stream::add_to(StateDigest& digest) const {
-  digest.add(floor_, done_, named_, entries_);
-}
-
 void Stability::add_to(StateDigest& digest) const {
   digest.add(sites_, changed_);
 }

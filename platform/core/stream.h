@@ -3,6 +3,9 @@
 ///
 /// Invariants: floor <= done <= received, named <= done; entries are kept from floor + 1 to
 /// received.
+///
+/// Consecutive messages that differ only in their payloads are stored as a run, with one head and
+/// one buffer. An entry is a view into its run, so a steady stream allocates memory per run.
 #pragma once
 
 #include <cstdint>
@@ -16,11 +19,16 @@ namespace cohort::core {
 
 class StateDigest;
 
+/// Size up to which copying a payload into a shared buffer is cheaper than a buffer of its own.
+inline constexpr std::size_t kMaxPackedPayloadBytes = 512;
+
+/// One number of a stream. Valid until the number is freed.
 struct StreamEntry {
   wire::EntryKind kind = wire::EntryKind::kSkip;
   std::uint64_t epoch = 0;
-  wire::MessageHead head;
-  Bytes payload;
+  /// The head of the run. For the origin's own element of the vector, use Stream::vector_of().
+  const wire::MessageHead& head;
+  ByteView payload;
 
   /// A CBCAST to this site alone, for which no other site will ever wait.
   bool concerns_only(std::size_t rank) const {
@@ -39,16 +47,25 @@ struct StreamEntry {
 
 class Stream {
  public:
+  /// `origin` is the rank of the site that assigns the numbers.
+  explicit Stream(std::size_t origin) : origin_(origin) {}
+  // A copy's entries would point into the original.
+  Stream(const Stream&) = delete;
+  Stream& operator=(const Stream&) = delete;
+  Stream(Stream&&) = default;
+  Stream& operator=(Stream&&) = delete;
+  ~Stream() = default;
+
   std::uint64_t floor() const { return floor_; }
   std::uint64_t done() const { return done_; }
   /// The last number that is done and concerns other sites too. Vectors name this number.
   std::uint64_t named() const { return named_; }
-  std::uint64_t received() const { return floor_ + entries_.size(); }
+  std::uint64_t received() const { return received_; }
 
-  void append(StreamEntry entry) {
-    bytes_ += entry.cost();
-    entries_.push_back(std::move(entry));
-  }
+  /// Appends all numbers of the frame. Requires: frame.first == received() + 1.
+  void append(wire::StreamFrame&& frame);
+  /// Appends one message. Copies a small payload that continues a run, and moves any other.
+  void append_message(std::uint64_t epoch, const wire::MessageHead& head, Bytes& payload);
 
   /// The costs of the messages kept.
   std::size_t bytes() const { return bytes_; }
@@ -59,6 +76,9 @@ class Stream {
     return &entries_[number - floor_ - 1];
   }
 
+  /// Returns the vector with which a number was sent. Requires: find(number) is not null.
+  wire::SiteVector vector_of(std::uint64_t number) const;
+
   /// `named`: other sites may have to wait for this number.
   void mark_done(bool named) {
     COHORT_ASSERT(done_ < received(), "only received entries can be marked as done");
@@ -67,29 +87,24 @@ class Stream {
   }
 
   /// Frees entries that all sites hold and this site has done.
-  void free_to(std::uint64_t number) {
-    const std::uint64_t limit = number < done_ ? number : done_;
-    while (floor_ < limit) {
-      bytes_ -= entries_.front().cost();
-      entries_.pop_front();
-      ++floor_;
-    }
-  }
-
+  void free_to(std::uint64_t number);
   /// Drops the entries beyond the cut.
-  void truncate(std::uint64_t last) {
-    COHORT_ASSERT(done_ <= last, "delivered messages must be inside the cut");
-    for (; received() > last; entries_.pop_back()) bytes_ -= entries_.back().cost();
-  }
+  void truncate(std::uint64_t last);
 
   /// Adds all state that affects future behaviour to the digest.
   void add_to(StateDigest& digest) const;
 
  private:
+  wire::StreamFrame& add_run(std::uint64_t epoch, const wire::MessageHead& head);
+  void add_entry(const wire::StreamFrame& run, ByteView payload);
+
+  std::size_t origin_;
   std::uint64_t floor_ = 0;
+  std::uint64_t received_ = 0;
   std::uint64_t done_ = 0;
   std::uint64_t named_ = 0;
   std::size_t bytes_ = 0;
+  std::deque<wire::StreamFrame> runs_;  ///< owners of the entries' heads and payloads
   std::deque<StreamEntry> entries_;
 };
 

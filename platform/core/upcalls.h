@@ -9,10 +9,12 @@ namespace cohort::core {
 class Upcalls {
  public:
   virtual ~Upcalls() = default;
-  virtual void on_message(const wire::MessageId& id, const StreamEntry& entry,
-                          const GroupTable& table) = 0;
-  /// A durable message for which on_message() will be called if this site lives on, because
-  /// everything before it is held here. Called in the order of on_message(), and again after
+  /// Delivers `count` consecutive messages of a stream, starting with `first`. They differ only in
+  /// their payloads. Durable messages are delivered one at a time.
+  virtual void on_messages(const wire::MessageId& first, std::uint64_t count, const Stream& stream,
+                           const GroupTable& table) = 0;
+  /// A durable message for which on_messages() will be called if this site lives on, because
+  /// everything before it is held here. Called in the order of on_messages(), and again after
   /// look_ahead_again().
   virtual void on_agreed(const wire::MessageId& id, const StreamEntry& entry,
                          const GroupTable& table) = 0;

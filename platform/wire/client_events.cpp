@@ -23,6 +23,33 @@ std::string_view to_string(Departure departure) {
   return "gone";
 }
 
+namespace {
+
+/// Writes to memory that is known to be large enough, with the same calls as an Encoder. Every
+/// delivery passes through here, and appending single bytes to a vector is much slower.
+struct UncheckedEncoder {
+  std::uint8_t* at;
+
+  void u8(std::uint8_t value) { *at++ = value; }
+  void varint(std::uint64_t value) {
+    for (; value >= 0x80; value >>= 7) u8(static_cast<std::uint8_t>(value | 0x80));
+    u8(static_cast<std::uint8_t>(value));
+  }
+  template <std::size_t Count>
+  void fixed(std::uint64_t value) {
+    for (std::size_t i = 0; i < Count; ++i) at[i] = static_cast<std::uint8_t>(value >> (8 * i));
+    at += Count;
+  }
+  void site_life(SiteLife life) {
+    varint(life.site.value);
+    varint(life.incarnation.value);
+  }
+  void process(ProcessId id) { fixed<8>(id.value); }
+  void group(GroupId id) { fixed<8>(id.value); }
+};
+
+}  // namespace
+
 namespace fields {
 
 template <typename Io>
@@ -59,7 +86,7 @@ void describe(Io& io, typename Io::template Ref<Sent> x) {
   processes(io, x.recipients, limits::kRecipientsPerMulticast);
 }
 template <typename Io>
-void describe_all_but_payload(Io& io, typename Io::template Ref<Deliver> x) {
+void describe_head(Io& io, typename Io::template Ref<Deliver> x) {
   message_id(io, x.id);
   io.process(x.sender);
   order(io, x.order);
@@ -67,11 +94,11 @@ void describe_all_but_payload(Io& io, typename Io::template Ref<Deliver> x) {
   io.number(x.view);
   destinations(io, x.destinations);
   io.byte(x.entry);
-  io.rest(x.rest);
 }
 template <typename Io>
 void describe(Io& io, typename Io::template Ref<Deliver> x) {
-  describe_all_but_payload<Io>(io, x);
+  describe_head<Io>(io, x);
+  io.rest(x.rest);
   io.bytes(x.payload, limits::kPartBytes);
 }
 template <typename Io>
@@ -143,17 +170,35 @@ std::size_t append_record(Bytes& out, const ClientEvent& event) {
   return fields::append_framed(out, [&](Encoder& to) { fields::write_record(to, event); });
 }
 
-std::size_t append_delivery(Bytes& out, Deliver deliver, ByteView payload, std::size_t part_bytes) {
-  constexpr std::size_t kHeadBytes = 64;
+std::size_t append_delivery(Bytes& out, const Deliver& deliver, ByteView payload,
+                            std::size_t part_bytes) {
   ByteView part = payload.first(std::min(payload.size(), part_bytes));
-  deliver.rest = payload.size() - part.size();
-  std::size_t bytes = fields::append_framed(out, [&](Encoder& to) {
-    to.expect(payload.size() + kHeadBytes * (1 + payload.size() / part_bytes));
-    to.u8(fields::kind_of<Deliver>(std::type_identity<ClientEvent>{}));
-    fields::Writer io{to};
-    fields::describe_all_but_payload(io, deliver);
-    to.bytes(part);
-  });
+  // Besides its destinations, the head has a length, nine varints, two addresses and three bytes.
+  constexpr std::size_t kMaxFixedBytes = 128;
+  constexpr std::size_t kMaxPartHeadBytes = 16;
+  const Destinations& destinations = deliver.destinations;
+  const std::size_t max_head_bytes =
+      kMaxFixedBytes + (8 * (destinations.groups.size() + destinations.processes.size()));
+  const std::size_t more_parts = part.size() == payload.size() ? 0 : payload.size() / part_bytes;
+  const std::size_t begin = out.size();
+  const std::size_t max_end =
+      begin + max_head_bytes + payload.size() + (more_parts * kMaxPartHeadBytes);
+  if (max_end > out.capacity()) out.reserve(std::max(max_end, 2 * out.capacity()));
+
+  out.resize(begin + max_head_bytes);
+  UncheckedEncoder head{&out[begin + kRecordLengthBytes]};
+  fields::Writer<UncheckedEncoder> io{head};
+  io.byte(fields::kind_of<Deliver>(std::type_identity<ClientEvent>{}));
+  fields::describe_head(io, deliver);
+  io.rest(payload.size() - part.size());
+  io.number(part.size());
+  const auto head_end = static_cast<std::size_t>(head.at - out.data());
+  COHORT_ASSERT(head_end <= out.size(), "the head of a delivery must not exceed its bound");
+  out.resize(head_end);
+  out.insert(out.end(), part.begin(), part.end());
+  std::size_t bytes = out.size() - begin - kRecordLengthBytes;
+  UncheckedEncoder{&out[begin]}.fixed<kRecordLengthBytes>(bytes);
+
   for (std::size_t at = part.size(); at < payload.size(); at += part.size()) {
     part = payload.subspan(at, std::min(payload.size() - at, part_bytes));
     bytes += fields::append_framed(out, [part](Encoder& to) {
@@ -164,9 +209,14 @@ std::size_t append_delivery(Bytes& out, Deliver deliver, ByteView payload, std::
   return bytes;
 }
 
-Result<ClientEvent> decode_client_event(ByteView bytes) {
+Result<ClientEvent> decode_client_event(ByteView bytes, Bytes& spare) {
   return fields::read_record<ClientEvent>(
-      bytes, std::make_index_sequence<std::variant_size_v<ClientEvent>>{});
+      bytes, spare, std::make_index_sequence<std::variant_size_v<ClientEvent>>{});
+}
+
+Result<ClientEvent> decode_client_event(ByteView bytes) {
+  Bytes spare;
+  return decode_client_event(bytes, spare);
 }
 
 }  // namespace cohort::wire

@@ -16,10 +16,11 @@
 namespace cohort::wire::fields {
 
 /// Appends each field to an encoder.
+template <typename Out>
 struct Writer {
   template <typename T>
   using Ref = const T&;
-  Encoder& out;
+  Out& out;
 
   void number(std::uint64_t value) { out.varint(value); }
   void version(std::uint32_t value) { out.varint(value); }
@@ -158,33 +159,38 @@ constexpr std::uint8_t kind_of(std::type_identity<std::variant<Records...>>) {
   return found ? kind : std::uint8_t{0};
 }
 
-/// Reads the record kind (1 + index in the variant) and the record of that kind.
+/// Reads the record kind (1 + index in the variant) and the record of that kind. A record with a
+/// payload takes over the memory of `spare`.
 template <typename Variant, std::size_t... Index>
-Result<Variant> read_record(ByteView bytes, std::index_sequence<Index...>) {
+Result<Variant> read_record(ByteView bytes, Bytes& spare, std::index_sequence<Index...>) {
   if (bytes.size() > limits::kFrameBytes) {
     return make_error(Errc::kLimit, "the client record exceeds the frame size limit");
   }
   Decoder in(bytes);
   const std::size_t kind = in.u8();
-  Variant result;
+  Result<Variant> result;
   const auto read_as = [&]<std::size_t I>(std::integral_constant<std::size_t, I>) {
     Reader io{in};
-    describe(io, result.template emplace<I>());
+    auto& record = result->template emplace<I>();
+    if constexpr (requires { record.payload; }) record.payload.swap(spare);
+    describe(io, record);
   };
   const bool known =
       ((kind == Index + 1 && (read_as(std::integral_constant<std::size_t, Index>{}), true)) || ...);
   if (!known) in.fail("unknown client record type");
-  if (auto done = in.finish(); !done) return std::unexpected(done.error());
+  if (auto done = in.finish(); !done) result = std::unexpected(done.error());
   return result;
 }
 
 template <typename Variant>
 void write_record(Encoder& out, const Variant& record) {
-  out.u8(static_cast<std::uint8_t>(record.index() + 1));
   std::visit(
       [&](const auto& held) {
-        if constexpr (requires { held.payload.size(); }) out.expect(64 + held.payload.size());
-        Writer io{out};
+        std::size_t expected_bytes = 64;
+        if constexpr (requires { held.payload; }) expected_bytes += held.payload.size();
+        out.expect(expected_bytes);
+        out.u8(static_cast<std::uint8_t>(record.index() + 1));
+        Writer<Encoder> io{out};
         describe(io, held);
       },
       record);
@@ -192,7 +198,7 @@ void write_record(Encoder& out, const Variant& record) {
 
 template <typename Variant>
 Bytes write_record(const Variant& record) {
-  Encoder out;
+  Encoder out{Bytes()};
   write_record(out, record);
   return out.take();
 }

@@ -109,9 +109,14 @@ std::size_t append_record(Bytes& out, const ClientRequest& request) {
   return fields::append_framed(out, [&](Encoder& to) { fields::write_record(to, request); });
 }
 
-Result<ClientRequest> decode_client_request(ByteView bytes) {
+Result<ClientRequest> decode_client_request(ByteView bytes, Bytes& spare) {
   return fields::read_record<ClientRequest>(
-      bytes, std::make_index_sequence<std::variant_size_v<ClientRequest>>{});
+      bytes, spare, std::make_index_sequence<std::variant_size_v<ClientRequest>>{});
+}
+
+Result<ClientRequest> decode_client_request(ByteView bytes) {
+  Bytes spare;
+  return decode_client_request(bytes, spare);
 }
 
 }  // namespace cohort::wire

@@ -27,6 +27,10 @@ class EncodedSize {
   void boolean(bool) { ++size_; }
   void bytes(ByteView value) { text_of(value.size()); }
   void text(std::string_view value) { text_of(value.size()); }
+  void site_life(SiteLife life) {
+    varint(life.site.value);
+    varint(life.incarnation.value);
+  }
   void process(ProcessId id) { fixed64(id.value); }
   void group(GroupId id) { fixed64(id.value); }
 

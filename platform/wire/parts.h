@@ -26,6 +26,11 @@ class DeliveryAssembler {
   /// No value while parts are missing. Errors: kMalformed (a part without a Deliver, or a Deliver
   /// between the parts of another one).
   Result<std::optional<Whole>> add(ClientEvent event, std::size_t record_bytes);
+  /// Returns true if `event` is a complete delivery that add() would return unchanged.
+  bool is_whole_delivery(const ClientEvent& event) const {
+    const auto* deliver = std::get_if<Deliver>(&event);
+    return deliver != nullptr && deliver->rest == 0 && !open_;
+  }
 
  private:
   std::optional<Deliver> open_;

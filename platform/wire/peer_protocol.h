@@ -93,17 +93,20 @@ enum class EntryKind : std::uint8_t {
   kMarker = 4,  ///< the origin's last number in its epoch
 };
 
-/// One number of an origin's stream. A skip may stand for several, from `first` to `number`.
+/// The numbers of an origin's stream from `first` to `number`. Several numbers are either skips or,
+/// in a StreamBatch, a run of messages that differ only in their payloads.
 struct StreamFrame {
   std::uint64_t view = 0;
   std::uint64_t epoch = 0;  ///< the epoch that the number belongs to
   std::uint64_t number = 0;
-  std::uint64_t first = 0;  ///< equal to `number`, except for skips
+  std::uint64_t first = 0;
   EntryKind kind = EntryKind::kMessage;
   MessageHead head;
   std::uint64_t transfer = 0;  ///< the transfer whose fragments came before; 0: none
   std::uint64_t before = 0;    ///< bytes of the payload in these fragments
-  Bytes payload;
+  Bytes payload;               ///< payload of number `first`
+  /// The other payloads of a run, still encoded. Read them with take_payload() (stream_batch.h).
+  Bytes following = {};
 };
 /// Consecutive numbers of the sender's stream, the oldest first, assigned in one step.
 struct StreamBatch {

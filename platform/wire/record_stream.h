@@ -17,7 +17,14 @@ std::size_t append_record(Bytes& out, const ClientEvent& event);
 /// Appends a Deliver with `payload` instead of its own, and DeliverParts for the payload beyond
 /// `part_bytes` (parts.h joins them again). Returns the lengths of all these records.
 /// Requires: part_bytes is 1 to limits::kPartBytes.
-std::size_t append_delivery(Bytes& out, Deliver deliver, ByteView payload, std::size_t part_bytes);
+std::size_t append_delivery(Bytes& out, const Deliver& deliver, ByteView payload,
+                            std::size_t part_bytes);
+
+/// Decode a record, as in client_protocol.h. A Multicast or Deliver takes over the memory of
+/// `spare` for its payload, so a caller that moves each payload back into `spare` avoids
+/// allocations.
+Result<ClientRequest> decode_client_request(ByteView bytes, Bytes& spare);
+Result<ClientEvent> decode_client_event(ByteView bytes, Bytes& spare);
 
 /// Appends an encoded record with its length in front.
 inline void append_framed_record(Bytes& out, ByteView record) {

@@ -19,6 +19,8 @@ constexpr std::uint8_t kVectorGiven = 8;
 constexpr std::uint8_t kHeadGiven = 16;
 constexpr std::uint8_t kTransferGiven = 32;
 constexpr std::uint8_t kAllFlags = 63;
+/// The flags of a message that differs from the previous one only in its payload.
+constexpr std::uint8_t kRunFlags = 0;
 
 /// The greatest length of a number in a frame, without its payload but with the envelope.
 constexpr std::size_t kNumberBytes = 64 + 10 * limits::kSitesPerPlant + 16 * limits::kDestinations;
@@ -92,7 +94,38 @@ void get_number(Decoder& in, StreamBatch& batch, std::optional<std::size_t>& hea
   }
 }
 
+/// Extends `frame` by the messages that continue its run, at most `max_count`, and returns their
+/// count. The payloads are validated one by one, but copied in one piece.
+std::size_t get_run(Decoder& in, StreamFrame& frame, std::size_t rank, std::size_t max_count) {
+  if (frame.kind != EntryKind::kMessage || frame.transfer != 0) return 0;
+  const ByteView start = in.rest();
+  std::size_t count = 0;
+  for (; count < max_count && in.left() > 0 && in.rest().front() == kRunFlags; ++count) {
+    in.u8();
+    in.bytes(limits::kPartBytes);
+  }
+  frame.number += count;
+  if (frame.number < frame.first) in.fail("sequence number out of range");
+  if (in.failed()) return count;
+  const ByteView run = start.first(start.size() - in.left());
+  frame.following.assign(run.begin(), run.end());
+  frame.head.vector[rank] = frame.number - 1;
+  return count;
+}
+
 }  // namespace
+
+bool is_same_run(const MessageHead& a, const MessageHead& b, std::size_t rank) {
+  return same_head(a, b) && same_past(a, b, rank);
+}
+
+ByteView take_payload(ByteView& following) {
+  Decoder in(following.subspan(sizeof kRunFlags));
+  const ByteView payload = in.bytes(limits::kPartBytes);
+  COHORT_ASSERT(!in.failed(), "the payloads of a run must have been validated");
+  following = in.rest();
+  return payload;
+}
 
 void put_head(Encoder& out, const MessageHead& head) {
   out.u8(static_cast<std::uint8_t>(head.order));
@@ -175,6 +208,12 @@ void put(Encoder& out, const StreamBatch& batch) {
                 {frame.first, frame.number, frame.epoch, frame.kind, frame.transfer, frame.before,
                  frame.payload},
                 frame.head);
+    std::uint64_t number = frame.first;
+    for (ByteView rest = frame.following; !rest.empty();) {
+      ++number;
+      encoder.add(batch.view, batch.rank,
+                  {number, number, frame.epoch, frame.kind, 0, 0, take_payload(rest)}, frame.head);
+    }
   }
   out.raw(ByteView(encoder.take()).subspan(1));  // the type has been written already
 }
@@ -184,11 +223,13 @@ void get(Decoder& in, StreamBatch& batch) {
   batch.rank = static_cast<std::uint32_t>(std::min<std::uint64_t>(in.varint(), UINT32_MAX));
   if (in.left() == 0) in.fail("empty batch");
   std::optional<std::size_t> headed;
+  std::size_t room = limits::kNumbersPerBatch;
   while (!in.failed() && in.left() > 0) {
-    if (batch.frames.size() == limits::kNumbersPerBatch)
-      return in.fail("too many entries in the batch");
+    if (room == 0) return in.fail("too many entries in the batch");
     batch.frames.emplace_back().view = batch.view;
     get_number(in, batch, headed);
+    --room;
+    room -= get_run(in, batch.frames.back(), batch.rank, room);
   }
 }
 

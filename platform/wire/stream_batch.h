@@ -40,6 +40,13 @@ class StreamBatchEncoder {
   MessageHead head_;
 };
 
+/// Returns true if two messages from the site with this rank can be in one run: their heads are
+/// equal, except for that site's own element of the vector.
+bool is_same_run(const MessageHead& a, const MessageHead& b, std::size_t rank);
+/// Removes the next payload from the front of `following`, and returns a view of it.
+/// Requires: `following` is a non-empty remainder of a decoded StreamFrame::following.
+ByteView take_payload(ByteView& following);
+
 void put_head(Encoder& out, const MessageHead& head);
 void get_head(Decoder& in, MessageHead& head);
 void put(Encoder& out, const StreamBatch& batch);

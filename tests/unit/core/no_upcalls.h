@@ -6,7 +6,8 @@
 namespace cohort::core::test {
 
 struct NoUpcalls final : Upcalls {
-  void on_message(const wire::MessageId&, const StreamEntry&, const GroupTable&) override {}
+  void on_messages(const wire::MessageId&, std::uint64_t, const Stream&,
+                   const GroupTable&) override {}
   void on_agreed(const wire::MessageId&, const StreamEntry&, const GroupTable&) override {}
   void on_switch(const wire::Opening&) override {}
   void on_change(const wire::Change&, const ChangeOutcome&, std::uint64_t,

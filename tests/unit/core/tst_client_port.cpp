@@ -5,6 +5,7 @@
 #include <QtTest/QtTest>
 
 #include "platform/base/limits.h"
+#include "platform/base/rng.h"
 #include "platform/wire/client_limits.h"
 #include "platform/wire/record_stream.h"
 #include "unit/core/plant.h"
@@ -191,6 +192,47 @@ class TstClientPort : public QObject {
     cell.plant.ask(1, cell.client, illegal.make(cell));
     QVERIFY(cell.ended(cell.client, Errc::kMalformed, illegal.words));
     QVERIFY(cell.served(cell.other));
+  }
+
+  // Each multicast repeats the previous one or changes one field. Sizes lie on both sides of the
+  // limit for packing, and the burst exceeds the limits for one request and for one run.
+  void multicasts_inOneBurst_keepTheirOwnFields() {
+    Cell cell;
+    Rng rng(1);
+    std::vector<wire::Multicast> sent;
+    Bytes records;
+    wire::Multicast next = message(wire::Order::kTotal, {cell.group});
+    for (std::uint64_t token = 1; token <= 3000; ++token) {
+      const bool varies = token > 1000;
+      const std::uint64_t change = varies ? rng.below(20) : 20;
+      if (change == 0) next.entry ^= 1U;
+      if (change == 1) next.quiet = !next.quiet;
+      if (change == 2) next.order = static_cast<wire::Order>(1 + rng.below(2));
+      if (change == 3) next.destinations.processes.resize(rng.below(2), ProcessId{1});
+      next.token = token;
+      next.payload.assign(rng.below(varies ? 600 : 300), static_cast<std::uint8_t>(token));
+      wire::append_record(records, wire::ClientRequest(next));
+      sent.push_back(next);
+    }
+    cell.plant.forget();
+    cell.plant.bring(1, cell.client, records);
+    cell.plant.run(millis(100));
+
+    const auto delivered = all<wire::Deliver>(cell.heard(cell.client));
+    QCOMPARE(delivered.size(), sent.size());
+    std::vector<std::uint64_t> wanted_tokens;
+    for (std::size_t i = 0; i < sent.size(); ++i) {
+      QCOMPARE(delivered[i].id.number, delivered[0].id.number + i);
+      QCOMPARE(delivered[i].payload, sent[i].payload);
+      QCOMPARE(delivered[i].entry, sent[i].entry);
+      QCOMPARE(delivered[i].order, sent[i].order);
+      QCOMPARE(delivered[i].destinations, sent[i].destinations);
+      if (!sent[i].quiet) wanted_tokens.push_back(sent[i].token);
+    }
+    std::vector<std::uint64_t> tokens;
+    for (const auto& answer : all<wire::Sent>(cell.heard(cell.client)))
+      tokens.push_back(answer.token);
+    QCOMPARE(tokens, wanted_tokens);
   }
 
   void credentials_oneByteTooLong_endTheSession() {

@@ -39,7 +39,27 @@ Bytes encoded(const StreamBatch& batch) {
 bool same(const StreamFrame& a, const StreamFrame& b) {
   return a.view == b.view && a.epoch == b.epoch && a.number == b.number && a.first == b.first &&
          a.kind == b.kind && a.transfer == b.transfer && a.before == b.before && a.head == b.head &&
-         a.payload == b.payload;
+         a.payload == b.payload && a.following == b.following;
+}
+
+/// Returns the batch with a frame of its own for each message of a run.
+StreamBatch expanded(const StreamBatch& batch) {
+  StreamBatch result{batch.view, batch.rank, {}};
+  for (const StreamFrame& run : batch.frames) {
+    StreamFrame one = run;
+    one.following.clear();
+    for (ByteView rest = run.following; !rest.empty(); ++one.first) {
+      one.number = one.first;
+      one.head.vector[batch.rank] = one.number - 1;
+      result.frames.push_back(one);
+      const ByteView payload = wire::take_payload(rest);
+      one.payload.assign(payload.begin(), payload.end());
+    }
+    one.number = run.number;
+    one.head = run.head;
+    result.frames.push_back(one);
+  }
+  return result;
 }
 
 /// The batch after a journey; asserts that it can be read.
@@ -75,7 +95,7 @@ class TstStreamBatch : public QObject {
       if (kind == EntryKind::kMessage && rng.below(5) == 0) next.transfer = next.before = number;
       batch.frames.push_back(next);
     }
-    const StreamBatch read = carried(batch);
+    const StreamBatch read = expanded(carried(batch));
     QCOMPARE(read.view, batch.view);
     QCOMPARE(read.rank, batch.rank);
     QCOMPARE(read.frames.size(), batch.frames.size());
@@ -92,14 +112,30 @@ class TstStreamBatch : public QObject {
     QVERIFY(encoded(batch).size() < 100 * (64 + 3) + 100);
   }
 
-  void numbers_atTheLimit_areReadAndOneAboveIsNot() {
+  void messages_thatDifferOnlyInPayload_areDecodedAsOneRun() {
     StreamBatch batch{7, kRank, {}};
-    for (std::uint64_t number = 1; number <= limits::kNumbersPerBatch; ++number) {
-      batch.frames.push_back(frame(EntryKind::kMarker, number));
+    for (std::uint64_t number = 1; number <= 100; ++number) {
+      batch.frames.push_back(frame(EntryKind::kMessage, number));
+      batch.frames.back().payload.resize(3 * (number - 1), 1);
+      if (number > 60) batch.frames.back().head.entry = 17;
     }
-    QVERIFY(wire::decode_envelope(encoded(batch)).has_value());
-    batch.frames.push_back(frame(EntryKind::kMarker, limits::kNumbersPerBatch + 1));
-    QVERIFY(!wire::decode_envelope(encoded(batch)).has_value());
+    const StreamBatch read = carried(batch);
+    QCOMPARE(read.frames.size(), 2U);
+    QCOMPARE(read.frames[0].number, 60U);
+    QVERIFY(std::ranges::equal(expanded(read).frames, batch.frames, same));
+    QVERIFY(std::ranges::equal(carried(read).frames, read.frames, same));
+  }
+
+  void numbers_atTheLimit_areReadAndOneAboveIsNot() {
+    for (const EntryKind kind : {EntryKind::kMarker, EntryKind::kMessage}) {
+      StreamBatch batch{7, kRank, {}};
+      for (std::uint64_t number = 1; number <= limits::kNumbersPerBatch; ++number) {
+        batch.frames.push_back(frame(kind, number));
+      }
+      QVERIFY(wire::decode_envelope(encoded(batch)).has_value());
+      batch.frames.push_back(frame(kind, limits::kNumbersPerBatch + 1));
+      QVERIFY(!wire::decode_envelope(encoded(batch)).has_value());
+    }
   }
 
   void encoder_atItsLimits_saysThatNothingFits() {
