@@ -92,7 +92,7 @@ class Bench:
         self.down(theirs, ours)
 
     def half_load(self, plant, order):
-        """Half of what the plant takes from one sender, so that both sides are loaded alike."""
+        """Half of what the plant takes from one sender, so that both sides are equally busy."""
         full = measure.stream(plant, 64, 1, order, seconds=1.0)
         return full.get("per_s", 20000) / 2
 
@@ -102,16 +102,17 @@ class Bench:
         theirs = self.up(Corosync, "corosync-udpu", transport="udpu", sites=sites)
         ours = self.up(Cohort, "cohort-latency", sites=sites)
         cells = [(theirs, None), (ours, "cbcast"), (ours, "abcast")]
-        loads = {} if sites > 3 else {id(p) + hash(o): self.half_load(p, o) for p, o in cells}
+        loads = {} if sites > 3 else {cell: self.half_load(*cell) for cell in cells}
         for self.run in range(self.options.runs):
             for mode in ("own-delivery", "calls") if sites == 3 else ("calls",):
                 for size in (16,) if sites > 3 else (16, 1024) if quick else (16, 1024, 16384):
-                    for load in ("idle", "half") if sites == 3 and size == 16 else ("idle",):
+                    for load in ("idle", "half", "equal") if sites == 3 and size == 16 else ("idle",):
                         for plant, order in cells:
-                            rate = loads[id(plant) + hash(order)] if load == "half" else 0
+                            # At equal load, every system carries the stream of Corosync's half load.
+                            rate = 0 if load == "idle" else loads[(plant, order) if load == "half" else cells[0]]
                             self.put("latency", plant.name,
                                      measure.latency(plant, mode, size, order, rate, iterations), mode=mode,
-                                     size=size, load=load, order=order, sites=sites)
+                                     size=size, load=load, rate=rate, order=order, sites=sites)
             if sites == 3:
                 self.floor()
         self.down(theirs, ours)

@@ -137,7 +137,11 @@ def _latencies(f):
         "own-delivery", "abcast", (("p50_us", 1.0), ("p99_us", 1.0), ("p999_us", 1.0)), "tcp", 1.3)
     yield 9, "CBCAST own delivery", bars("own-delivery", "cbcast", (("p50_us", 0.75 * 112 / 114),), "unix", 1.2)
     yield 10, "call to ALL three, CBCAST", bars("calls", "cbcast", (("p50_us", 0.8), ("p99_us", 1.0)), "relay", 1.5)
-    yield 11, "call to ALL three, ABCAST", bars("calls", "abcast", (("p50_us", 1.0),))
+    loaded = dict(section="latency", mode="calls", size=16, load="equal", sites=3)
+    ours = f.median("p99_us", side="cohort", order="abcast", **loaded)
+    yield 11, "call to ALL three, ABCAST", bars("calls", "abcast", (("p50_us", 1.0),)) + [
+        Bar("p99 beside a stream of equal rate", divide(ours, f.median("p99_us", side="corosync", **loaded)), 1.0,
+            None, least=False, note=f" ({number(ours)} us)", trouble=f.trouble(side="cohort", order="abcast", **loaded))]
 
     def calls(sites):
         return f.median("p50_us", section="five", side="cohort", sites=sites)
