@@ -4,6 +4,11 @@ cohort_add_library(catalog LAYER catalog COLD
   DEPS base
   EXTERNAL fmt::fmt)
 
+cohort_add_library(failure_story LAYER catalog COLD
+  SOURCES failure_story.cpp failure_story.h
+  DEPS base
+  EXTERNAL fmt::fmt)
+
 # A separate library, so that only the programs that display dates depend on the tz database reader.
 cohort_add_library(calendar LAYER catalog COLD
   SOURCES calendar.cpp calendar.h

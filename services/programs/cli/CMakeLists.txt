@@ -84,14 +84,14 @@ cohort_add_library(cli LAYER services_cli COLD
     plant_file/sensor_checks.h plant_file/site_supervisor.cpp plant_file/site_supervisor.h simulate/due_dates.cpp
     simulate/due_dates.h simulate/live_forecast.cpp simulate/live_forecast.h simulate/remote_runner.cpp simulate/remote_runner.h
     simulate/start_list.cpp simulate/start_list.h simulate/what_if.cpp simulate/what_if.h simulate/what_if_options.cpp
-    sites/clock_command.cpp sites/disk_command.cpp sites/drain_command.cpp sites/log_commands.cpp sites/plant_commands.cpp
+    sites/clock_command.cpp sites/disk_command.cpp sites/drain_command.cpp sites/log_commands.cpp sites/departure_story.cpp sites/departure_story.h sites/plant_commands.cpp
     sites/service_commands.cpp sites/site_commands.cpp sites/tool_commands.cpp sites/transaction_commands.cpp
     users/approve_command.cpp users/approve_command.h users/audit_commands.cpp users/audit_rows.cpp users/audit_rows.h
     users/people_commands.cpp lots/lot_record_commands.cpp lots/lot_record_commands.h derived/values_option.cpp
     derived/values_option.h sheet_output.cpp sheet_output.h
   DEPS cli_logs cli_models client_adapters tools aggregate lot_lineage services_protocols operators_service dispatch secs stations
     stations_config integration integration_adapters sensors_config gateways_config postgres_archive record retention_client playback
-    shift planning charts_client commands wip_sheet traveler lot_reports
+    failure_story shift planning charts_client commands wip_sheet traveler lot_reports
   EXTERNAL fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json)
 
 cohort_add_executable(cohort LAYER services_cli SOURCES app/main.cpp DEPS cli)

@@ -19,8 +19,12 @@ class NewsService {
   const tools::NewsBoard& board() const { return desk_.board(); }
 
  private:
+  /// Posts why each site has left, if this member is the oldest.
+  void post_departures(const wire::Sites& change);
+
   tools::NewsDesk desk_;
   ServiceMember member_;
+  client::Process::Subscription sites_;
 };
 
 }  // namespace cohort::services::news

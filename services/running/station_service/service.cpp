@@ -222,11 +222,11 @@ task::Task<client::Message> StationService::run(Order order, std::uint32_t takeo
   }
   const Result<Started> started =
       co_await ensure_started(member_.process(), *station->second, order, terms_of(order));
+  tell_takeover(order, started ? started->status.state : stations::JobState::kUnknown);
   if (!started) {
     station->second->abandon(order.key);
     co_return not_started_result(started.error());
   }
-  if (takeovers > 0) tell_takeover(order, stations::to_string(started->status.state));
   const MonotonicTime started_at = member_.process().scheduler().now();
   tell_start(order, *started);
   reports_.started(order.key);

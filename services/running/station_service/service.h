@@ -83,8 +83,8 @@ class StationService {
   /// Returns true if the job that has just been reported complete may have ended much earlier.
   bool is_end_unseen(const Order& order, const Started& started, MonotonicTime started_at);
   task::Task<void> pause_at(std::string_view phase, Order order);
-  /// Once the station has reported on an order that another member had.
-  void tell_takeover(const Order& order, std::string_view station_says);
+  /// Posts the failover if this member has taken the order over. `state` is the station's report.
+  void tell_takeover(const Order& order, stations::JobState state);
   void tell_start(const Order& order, const Started& started);
 
   /// Its station may have heard of it. A withdrawn order that it has not received needs no answer

@@ -59,13 +59,18 @@ void StationService::apply_takeover(const client::Delivery& request, ProcessId f
   links_.update(order->station);
 }
 
-void StationService::tell_takeover(const Order& order, std::string_view station_says) {
-  member_.log(fmt::format("failover of job {}: station reports state {}", order.key, station_says));
+/// Decides from the table, not from the request: if the scheduler failed together with the
+/// coordinator, the request that acts may be the new scheduler's copy, which nobody took over.
+void StationService::tell_takeover(const Order& order, stations::JobState state) {
+  const OrderRow* const row = table_.find(order.key);
+  if (row == nullptr || row->takeovers == 0) return;
   const auto& takeovers = table_.takeovers();
-  const auto last =
-      std::find_if(takeovers.rbegin(), takeovers.rend(),
-                   [&](const Takeover& takeover) { return takeover.order.key == order.key; });
+  const auto last = std::find_if(takeovers.rbegin(), takeovers.rend(), [&](const Takeover& each) {
+    return each.order.key == order.key && each.to == member_.process().id();
+  });
   if (last == takeovers.rend()) return;
+  const std::string_view station_says = stations::to_string(state);
+  member_.log(fmt::format("failover of job {}: station reports state {}", order.key, station_says));
   client::Message body = describe_takeover(*last);
   body.set("service", options_.member.service).set("station_says", station_says);
   member_.post(news::kTakeover, std::move(body));

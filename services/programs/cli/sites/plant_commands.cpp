@@ -1,4 +1,5 @@
 /// groups, views, members, why-left: what the platform itself knows.
+#include <algorithm>
 #include <vector>
 
 #include "platform/client/adapters/host.h"
@@ -7,6 +8,7 @@
 #include "services/programs/cli/command.h"
 #include "services/programs/cli/commands.h"
 #include "services/programs/cli/show.h"
+#include "services/programs/cli/sites/departure_story.h"
 
 namespace cohort::cli {
 
@@ -192,6 +194,12 @@ task::Task<Exit> show_why_left(Context context, SiteOption left) {
   const std::string name = site_text(left.site, context.plant());
   const auto answer =
       co_await context.process().inspect("why-left", std::to_string(left.site.value));
+  if (answer && !context.json && !answer->list("departures").empty()) {
+    const Message::List departures = answer->list("departures");
+    const Message latest =
+        std::ranges::max(departures, {}, [](const Message& each) { return each.integer("view"); });
+    co_await print_departure_story(context, left.site, latest);
+  }
   co_return show(context, answer, [&](const Message& site) {
     const Message::List departures = site.list("departures");
     if (departures.empty()) {
