@@ -8,6 +8,8 @@ set(programs cohortd cohort cohort-station cohort-secs cohort-plan cohort-sensor
 add_custom_target(host-programs DEPENDS ${programs} cohort-console development)  # cpack takes all or nothing
 install(TARGETS ${programs} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT programs)
 install(TARGETS cohort-console RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT console)
+install(FILES deploy/packaging/cohort-console.desktop DESTINATION ${CMAKE_INSTALL_DATADIR}/applications COMPONENT console)
+install(FILES deploy/packaging/cohort-console.svg DESTINATION ${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps COMPONENT console)
 install(FILES deploy/systemd/cohortd@.service deploy/systemd/cohort-remote-execution@.service
               deploy/systemd/cohort-station@.service deploy/systemd/cohort-plant.service
         DESTINATION lib/systemd/system COMPONENT programs)
@@ -47,6 +49,8 @@ set(CPACK_DEBIAN_PROGRAMS_PACKAGE_CONTROL_EXTRA
     ${PROJECT_SOURCE_DIR}/deploy/systemd/postinst ${PROJECT_SOURCE_DIR}/deploy/systemd/prerm)
 set(CPACK_COMPONENT_PROGRAMS_DESCRIPTION "Control suite for semiconductor plants: what a host of a plant runs")
 set(CPACK_DEBIAN_CONSOLE_PACKAGE_NAME cohort-console)
+# Set-up and the start window run `cohort`, and open pages for printing.
+set(CPACK_DEBIAN_CONSOLE_PACKAGE_RECOMMENDS "cohort, xdg-utils")
 set(CPACK_COMPONENT_CONSOLE_DESCRIPTION "Operator console of a Cohort plant")
 set(CPACK_DEBIAN_DEVELOPMENT_PACKAGE_NAME libcohort-dev)
 set(CPACK_DEBIAN_DEVELOPMENT_PACKAGE_SECTION libdevel)

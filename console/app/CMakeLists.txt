@@ -1,9 +1,11 @@
 cohort_add_library(console_app
   LAYER console_app
   SOURCES
+    local_line.cpp
     recorder.cpp
+    start_window.cpp
     tour.cpp
-  DEPS console_bridge console_pages console_models base)
+  DEPS console_bridge console_pages console_models base config)
 
 cohort_add_executable(cohort-console
   LAYER console_app

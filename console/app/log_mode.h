@@ -1,4 +1,4 @@
-/// `cohort-console FILE...`: History and Charts on log files, without a plant.
+/// `cohort-console FILE...`: Runs, History and Charts on log files, without a plant.
 #pragma once
 
 #include <QString>
@@ -10,6 +10,7 @@ namespace cohort::console {
 
 /// Reads the files and runs the window until it is closed, or with --tour until the screenshots are
 /// saved. Returns an error message, which is empty on success.
-QString runLogs(const Options& options, Preferences& preferences);
+/// With `asksForRuns`, asks for the run column of a log that has no runs.
+QString runLogs(Options options, Preferences& preferences, bool asksForRuns = false);
 
 }  // namespace cohort::console

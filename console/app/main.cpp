@@ -3,20 +3,24 @@
 #include <QDateTime>
 #include <QFile>
 #include <QFileInfo>
+#include <QIcon>
 #include <QTimer>
 #include <cstdio>
 #include <limits>
 #include <memory>
 
+#include "console/app/local_line.h"
 #include "console/app/log_mode.h"
 #include "console/app/options.h"
 #include "console/app/recorder.h"
+#include "console/app/start_window.h"
 #include "console/app/tour.h"
 #include "console/bridge/live/live_source.h"
 #include "console/bridge/recording/recorded_source.h"
 #include "console/bridge/recording/recording_file.h"
 #include "console/bridge/timeline/large_blocks.h"
 #include "console/models/common/translate.h"
+#include "console/pages/common/label.h"
 #include "console/pages/shell/layout_saver.h"
 #include "console/pages/shell/main_window.h"
 #include "console/pages/shell/navigator.h"
@@ -103,7 +107,29 @@ void tourWhenKnown(MainWindow& window, Preferences& preferences, const QString& 
   });
 }
 
-int runPlant(QApplication& application, const Options& options, Preferences& preferences) {
+/// Offers to start a stopped line. The offer closes by itself if the line comes up meanwhile.
+void offerToStart(MainWindow& window, const QString& plantFile) {
+  QWidget* const offer = showQuestion(
+      &window, tr("The line is stopped"), tr("The line is stopped. %1").arg(keepsRunningText()),
+      tr("Start the line"), [&window, plantFile] { startLine(plantFile, &window); });
+  QObject::connect(&window, &MainWindow::ticked, offer, [&window, offer] {
+    if (window.snapshot().state->linked) offer->close();
+  });
+}
+
+/// Opens the form that starts lots as soon as the products of a new line are known.
+void offerFirstLot(MainWindow& window) {
+  auto* const once = new QObject(&window);
+  QObject::connect(&window, &MainWindow::ticked, once, [&window, once] {
+    const Snapshot& snapshot = window.snapshot();
+    if (snapshot.shell != ShellState::kLive || snapshot.state->plant.fab.products.isEmpty()) return;
+    window.disconnect(once);
+    window.confirm(draftOf(CommandAction::kReleaseLots, {}));
+  });
+}
+
+int runPlant(QApplication& application, const Options& options, Preferences& preferences,
+             bool isNewLine = false) {
   std::string zone;
   const auto plant = cohort::config::read_plant_file(options.config.toStdString(),
                                                      cohort::config::time_zone_reader(zone));
@@ -134,13 +160,44 @@ int runPlant(QApplication& application, const Options& options, Preferences& pre
   ticker.start(kTickMs);
   source.start();
   LayoutSaver layout(&window, &preferences);
+  const QString plantFile = QFileInfo(options.config).absoluteFilePath();
+  window.setPlantFile(plantFile);
   if (options.tour.isEmpty()) {
     layout.restore();
     openLink(window, options.link);
+    preferences.addRecentPlant(plantFile);
+    if (isNewLine) offerFirstLot(window);
+    if (isOwnLine(*plant) && !isLineRunning(*plant)) offerToStart(window, plantFile);
   } else {
     tourWhenKnown(window, preferences, options.tour);
   }
   return application.exec();
+}
+
+int runStartWindow(QApplication& application, Options options, Preferences& preferences) {
+  for (QString error;;) {
+    StartChoice choice;
+    {
+      StartWindow window(&preferences);
+      window.show();
+      if (!error.isEmpty())
+        showMessage(&window, tr("Cohort"), tr("Cannot open the log."), error, true);
+      if (window.exec() != QDialog::Accepted) return 0;
+      choice = window.choice();
+    }
+    options.config = choice.plantFile;
+    if (!options.config.isEmpty())
+      return runPlant(application, options, preferences, choice.isNewLine);
+    if (choice.logs.isEmpty()) break;
+    options.logs.source.files.clear();
+    for (const QString& file : choice.logs) options.logs.source.files.push_back(file.toStdString());
+    error = runLogs(options, preferences, true);
+    if (error.isEmpty()) return 0;
+  }
+  options.demo = QStringLiteral("three-sites");
+  Preferences unsaved(false);
+  unsaved.setDark(preferences.dark());
+  return runRecording(application, options, unsaved);
 }
 
 }  // namespace
@@ -161,6 +218,8 @@ int main(int argc, char** argv) {
   QApplication application(argc, argv);
   QApplication::setApplicationName(QStringLiteral("cohort-console"));
   QApplication::setApplicationVersion(QStringLiteral(COHORT_VERSION));
+  QApplication::setDesktopFileName(QApplication::applicationName());
+  QApplication::setWindowIcon(QIcon::fromTheme(QApplication::applicationName()));
   const bool stored = options.demo.isEmpty() && options.tour.isEmpty();
   Preferences preferences(stored);
   if (!preferences.fault().isEmpty()) {
@@ -174,5 +233,6 @@ int main(int argc, char** argv) {
     return error.isEmpty() ? 0 : fail(error);
   }
   if (!options.demo.isEmpty()) return runRecording(application, options, preferences);
+  if (options.config.isEmpty()) return runStartWindow(application, options, preferences);
   return runPlant(application, options, preferences);
 }

@@ -60,7 +60,9 @@ std::optional<int> parseOptions(int argc, char** argv, Options& options) {
     }
     const char* const usual = std::getenv("COHORT_CONFIG");  // as for the command cohort
     if (config.empty() && demo.empty() && usual != nullptr) config = usual;
-    if (files.empty() && config.empty() == demo.empty()) {
+    // Without a plant, a recording or logs, the start window asks for one.
+    const bool needsSource = !tour.empty() || !record.empty() || !link.empty() || options.site != 0;
+    if (files.empty() && config.empty() == demo.empty() && (needsSource || !demo.empty())) {
       throw CLI::ValidationError("cohort-console",
                                  "specify either --config FILE, --demo SCENARIO or a log FILE");
     }

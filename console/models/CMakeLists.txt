@@ -23,7 +23,6 @@ cohort_add_library(console_models
     feed/failure_fold.cpp
     state/failure_text.cpp
     lots/flow_figures.cpp
-    groups/group_activity.cpp
     groups/group_rows.cpp
     state/host_names.cpp
     incidents/incident.cpp
@@ -63,7 +62,6 @@ cohort_add_library(console_models
     state/plant_plan.cpp
     CUT state/plant_state.cpp
     state/plan_time.cpp
-    incidents/production_history.cpp
     history/question_desk.cpp
     history/readings_export.cpp
     history/readings_table.cpp
@@ -93,7 +91,7 @@ cohort_add_library(console_models
     feed/plant_source.h
     CUT shell/area_filter.cpp equipment/family_rows.cpp equipment/tool_rows.cpp incidents/annunciator.cpp news/latest_news.cpp
     CUT operate/operate_commands.cpp operate/operate_scans.cpp operate/operate_session.cpp operate/operate_text.cpp operate/step_entries.cpp operate/tool_queue_rows.cpp operate/value_sheet.cpp
-    CUT disposition/disposition.cpp lots/wafer_history.cpp operations/command_batch.cpp operations/lot_batches.cpp
-  DEPS base calendar catalog replies table_files
+    CUT incidents/incident_story.cpp lots/op_text.cpp lots/wip_by_op.cpp disposition/disposition.cpp lots/wafer_history.cpp operations/command_batch.cpp operations/lot_batches.cpp
+  DEPS base calendar catalog failure_story replies table_files
   EXTERNAL Qt6::Core)
 target_link_libraries(cohort_console_models PUBLIC cohort_console_options)

@@ -58,7 +58,6 @@ cohort_add_library(console_pages
     stations/plant_painter.cpp
     stations/plant_view.cpp
     shell/preferences.cpp
-    incidents/production_trends.cpp
     stations/queue_painter.cpp
     lots/route_line.cpp
     style/screen_icon.cpp
@@ -87,5 +86,6 @@ cohort_add_library(console_pages
     CUT charts/charts_page.cpp charts/control_chart_view.cpp charts/charts_page_review.cpp charts/run_pane.cpp
     commands/batch_dialog.cpp commands/lot_list_dialog.cpp commands/recall_dialog.cpp common/slot_map.cpp lots/wafer_history_view.cpp
     CUT operate/operate_page.cpp operate/operate_panels.cpp operate/step_form.cpp operate/touch_widgets.cpp
-  DEPS console_models base catalog
+    CUT setup/setup_dialog.cpp setup/setup_tasks.cpp common/scan_guard.cpp history/runs_page.cpp
+  DEPS console_models base catalog failure_story
   EXTERNAL Qt6::Widgets)

@@ -8,6 +8,7 @@
 #include "console/bridge/convert/plant_reading.h"
 #include "console/models/common/sample.h"
 #include "console/models/common/time_text.h"
+#include "console/models/lots/op_text.h"
 #include "services/clients/scheduling/trace/api.h"
 
 namespace cohort::console {
@@ -47,9 +48,12 @@ Result<RecallResult> toRecallResult(const scheduling::Recall& recall) {
     row.lot = textFrom(wafer.lot);
     row.status = textFrom(wafer.status);
     const scheduling::Trace::Job& job = wafer.first_job;
-    row.firstJob = QObject::tr("S%1 %2 on %3")
-                       .arg(QString::number(job.step), textFrom(job.recipe), textFrom(job.station))
-                       .simplified();
+    RouteStep labelled;
+    labelled.operation = textFrom(job.operation);
+    row.firstJob =
+        QObject::tr("%1 %2 on %3")
+            .arg(opText(int(job.step), &labelled), textFrom(job.recipe), textFrom(job.station))
+            .simplified();
     row.firstJobMs = job.started.ns / kNsPerMs;
   }
   for (const scheduling::Recall::Hold& hold : recall.holds) {

@@ -6,6 +6,7 @@
 
 #include "console/models/common/translate.h"
 #include "console/models/lots/lot_status.h"
+#include "console/models/lots/op_text.h"
 #include "console/models/operations/form_fields.h"
 #include "console/models/operations/lot_batches.h"
 #include "console/models/stations/station_text.h"
@@ -145,22 +146,22 @@ void planRemeasure(const PlantState& state, const RunReview& review, const LotDe
                    BatchItem& item) {
   const qsizetype index = chartedRecord(review, details);
   if (index < 0) {
-    item.refusal = tr("its history does not show the charted step; use Rework and choose the step");
+    item.refusal = tr("its history does not show the charted op; use Rework and choose the op");
     return;
   }
   const qint64 step = recordAt(details, index).step;
   if (!isMetrologyTool(state, review.station)) {
-    item.refusal = tr("%1 is not a metrology tool, so repeating S%2 could process the wafers "
+    item.refusal = tr("%1 is not a metrology tool, so repeating %2 could process the wafers "
                       "again; use Rework if that is intended")
-                       .arg(review.station, QString::number(step));
+                       .arg(review.station, opText(state.plant.fab, int(step)));
     return;
   }
   for (const scheduling::StepRow& later :
        std::span(details.history).subspan(std::size_t(index + 1))) {
     if (!wasProcessed(later) || later.step == step) continue;
-    item.refusal = tr("it has run S%1 since the measurement, and would repeat that step too; use "
+    item.refusal = tr("it has run %1 since the measurement, and would repeat that op too; use "
                       "Rework if that is intended")
-                       .arg(later.step);
+                       .arg(opText(state.plant.fab, int(later.step)));
     return;
   }
   item.steps = {draftOf(CommandAction::kSendLotBack, item.name, {{"step", std::to_string(step)}})};
@@ -194,13 +195,13 @@ QString dispositionEffect(Disposition disposition) {
     case Disposition::kUseAsIs:
       return tr("The holds from this measurement are released, and the lots continue.");
     case Disposition::kRemeasure:
-      return tr("The lots return to the measurement step, even if they were not sampled.");
+      return tr("The lots return to the measurement op, even if they were not sampled.");
     case Disposition::kRework:
-      return tr("The lots repeat their route from the selected step.");
+      return tr("The lots repeat their route from the selected op.");
     case Disposition::kScrap:
       return tr("All wafers of these lots are scrapped. This cannot be undone.");
     case Disposition::kHold:
-      return tr("The lots stop before their next step, until you release them on the Lots screen.");
+      return tr("The lots stop before their next op, until you release them on the Lots screen.");
   }
   return {};
 }

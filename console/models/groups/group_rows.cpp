@@ -6,6 +6,7 @@
 #include "console/models/common/time_cell.h"
 #include "console/models/common/translate.h"
 #include "console/models/groups/service_matrix.h"
+#include "console/models/lots/op_text.h"
 #include "console/models/operations/command_text.h"
 #include "console/models/state/failure_text.h"
 #include "console/models/state/host_names.h"
@@ -228,8 +229,8 @@ QList<TableRow> viewRows(const PlantState& state, const QString& name, Zone zone
 
 QList<Column> requestColumns() {
   return {{tr("Type"), QStringLiteral("kind"), false, 6},
-          {tr("Station"), QStringLiteral("station"), false, 12},
-          {tr("Step"), QStringLiteral("step"), true, 5},
+          {tr("Tool"), QStringLiteral("station"), false, 12},
+          {tr("Op"), QStringLiteral("step"), true, 5},
           {tr("Lots"), QStringLiteral("lots"), false, 22},
           {tr("Coordinator"), QStringLiteral("coordinator"), false, 18},
           {tr("Backups, in order"), QStringLiteral("cohorts"), false, 20},
@@ -256,7 +257,8 @@ QList<TableRow> requestRows(const PlantState& state, const QString& name) {
     kind.tip = tr("job %1").arg(request.order);
     rows.append({request.service + QLatin1Char(' ') + request.order,
                  {kind, cellOf(request.station),
-                  request.step > 0 ? numberCell(request.step) : cellOf(QStringLiteral("–")),
+                  request.step > 0 ? cellOf(opText(state.plant.fab, request.step), request.step)
+                                   : cellOf(QStringLiteral("–")),
                   cellOf(request.lots.join(QStringLiteral(", "))), coordinator,
                   cellOf(cohorts.join(QStringLiteral(", "))), numberCell(request.takeovers)}});
   }
@@ -264,8 +266,8 @@ QList<TableRow> requestRows(const PlantState& state, const QString& name) {
 }
 
 QList<Column> runningColumns() {
-  return {{tr("Station"), QStringLiteral("station"), false, 8},
-          {tr("Step"), QStringLiteral("step"), true, 4},
+  return {{tr("Tool"), QStringLiteral("station"), false, 8},
+          {tr("Op"), QStringLiteral("step"), true, 4},
           {tr("Lots"), QStringLiteral("lots"), false, 20},
           {tr("Coordinator"), QStringLiteral("coordinator"), false, 10},
           {tr("Backups"), QStringLiteral("cohorts"), false, 14},

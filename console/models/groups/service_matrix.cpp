@@ -127,12 +127,9 @@ QVariant ServiceMatrix::headerData(int section, Qt::Orientation orientation, int
       return int(gone ? CellMark::kFailed : CellMark::kNone);
     }
     if (role == Qt::ToolTipRole && site != nullptr) {
-      return toolTipText(site->inView ? tr("%1, incarnation %2: in site view %3")
-                                            .arg(siteName(*state_, site->site))
-                                            .arg(site->incarnation)
-                                            .arg(state_->siteView)
-                                      : tr("%1: not in the site view. %2")
-                                            .arg(siteName(*state_, site->site), site->reason));
+      return toolTipText(site->inView
+                             ? tr("%1: up").arg(siteName(*state_, site->site))
+                             : tr("%1: down. %2").arg(siteName(*state_, site->site), site->reason));
     }
     return {};
   }

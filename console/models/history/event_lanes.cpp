@@ -134,7 +134,7 @@ EventLane stationLane(const QList<NewsRow>& news, const QString& station, qint64
     for (const QString& lot : names) endBar(lane.marks, open, lot, at);
     if (!begins) continue;
     for (const QString& lot : names) open.insert(lot, lane.marks.size());
-    const QString tip = tr("%1: step %2 of %3").arg(station, fieldOf(row, "step"), lots);
+    const QString tip = tr("%1: %2").arg(station, lots);
     lane.marks.append({{at, at}, true, CellMark::kNone, CellFrame::kPlain, lots, tip});
   }
   return lane;

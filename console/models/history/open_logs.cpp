@@ -1,8 +1,32 @@
 #include "console/models/history/open_logs.h"
 
+#include <cmath>
+
 #include "console/models/common/translate.h"
 
 namespace cohort::console {
+
+QList<Column> rankedRunColumns() {
+  return {{tr("Run"), QStringLiteral("run"), false, 8},
+          {tr("Result"), QStringLiteral("result"), false, 10},
+          {tr("Sensor"), QStringLiteral("sensor"), false, 18},
+          {tr("Distance"), QStringLiteral("distance"), true, 9},
+          {tr("Change"), QStringLiteral("change"), false, 10}};
+}
+
+QList<TableRow> rankedRunRows(const QList<RankedRun>& ranking) {
+  QList<TableRow> rows;
+  for (const RankedRun& ranked : ranking) {
+    Cell result = cellOf(ranked.result);
+    if (ranked.isFlagged) result.mark = CellMark::kFailed;
+    const QString distance =
+        ranked.sensor.isEmpty() ? QString() : QString::asprintf("%+.1f σ", ranked.distance);
+    rows.append({QString::number(rows.size()),
+                 {cellOf(ranked.run.name, ranked.run.span.fromNs), result, cellOf(ranked.sensor),
+                  cellOf(distance, std::abs(ranked.distance)), cellOf(ranked.change)}});
+  }
+  return rows;
+}
 
 QString logsName(const OpenLogs& logs) {
   const QString first = logs.files.value(0).section(u'/', -1);

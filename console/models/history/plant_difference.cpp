@@ -4,6 +4,7 @@
 
 #include "console/models/common/translate.h"
 #include "console/models/lots/lot_status.h"
+#include "console/models/lots/op_text.h"
 
 namespace cohort::console {
 
@@ -57,15 +58,16 @@ QMap<QString, QString> alarmStatuses(const PlantState& state) {
   return words;
 }
 
-QString lotStatus(const Lot& lot) {
+QString lotStatus(const FabInfo& fab, const Lot& lot) {
+  const QString op = opText(lot.step, stepOf(fab, lot, lot.step));
   const QString place = lot.station.isEmpty() ? lot.area : lot.station;
   switch (lot.stage) {
     case LotStage::kWaiting:
-      return tr("queued for step %1 in %2").arg(lot.step).arg(place);
+      return tr("queued for %1 in %2").arg(op).arg(place);
     case LotStage::kMoving:
-      return tr("in transit, step %1").arg(lot.step);
+      return tr("in transit, %1").arg(op);
     case LotStage::kProcessing:
-      return tr("in process, step %1 at %2").arg(lot.step).arg(place);
+      return tr("in process, %1 at %2").arg(op).arg(place);
     case LotStage::kHeld:
       return tr("on hold: %1").arg(lot.holdReason);
     case LotStage::kFinished:
@@ -73,7 +75,7 @@ QString lotStatus(const Lot& lot) {
     case LotStage::kCancelled:
       return finalStatusText(lot);
     case LotStage::kOther:
-      return tr("%1, step %2 at %3").arg(lot.word).arg(lot.step).arg(place);
+      return tr("%1, %2 at %3").arg(lot.word).arg(op).arg(place);
   }
   return {};
 }
@@ -82,10 +84,10 @@ QString lotStatus(const Lot& lot) {
 /// from `other`, so that they are not reported as differences.
 QMap<QString, QString> lotStatuses(const PlantState& state, const PlantState& other) {
   QMap<QString, QString> words;
-  for (const Lot& lot : state.lots) words.insert(lot.name, lotStatus(lot));
+  for (const Lot& lot : state.lots) words.insert(lot.name, lotStatus(state.plant.fab, lot));
   for (const Lot& lot : other.lots) {
     if (isOver(lot) && !words.contains(lot.name) && lot.finishedMs < state.figures.plantMs) {
-      words.insert(lot.name, lotStatus(lot));
+      words.insert(lot.name, lotStatus(state.plant.fab, lot));
     }
   }
   return words;

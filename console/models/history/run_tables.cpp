@@ -19,7 +19,8 @@ QList<Column> runValueColumns() {
 QList<Cell> runValueCells(const RunValues& values) {
   QList<Cell> cells;
   for (const auto& value : {values.mean, values.min, values.max, values.deviation}) {
-    cells.append(value ? cellOf(QString::number(*value, 'g', 6), *value)
+    const int digits = cells.size() < 3 ? 6 : 3;  // The deviation is only an estimate.
+    cells.append(value ? cellOf(QString::number(*value, 'g', digits), *value)
                        : cellOf(QStringLiteral("–")));
   }
   return cells << numberCell(values.count);

@@ -109,7 +109,7 @@ QString blockingCauseText(AlarmKind kind) {
     case AlarmKind::kBlockedByPorts:
       return tr("held lots occupy all its load ports");
     case AlarmKind::kBlockedByDedication:
-      return tr("it cannot run a step that is dedicated to it");
+      return tr("it cannot run an op that is dedicated to it");
     case AlarmKind::kBlockedByQualification:
       return tr("no tool is qualified for this recipe");
     case AlarmKind::kBlockedByRecipe:
@@ -147,7 +147,7 @@ QString alarmSummary(const AlarmFacts& facts) {
     case AlarmKind::kLongWait:
       return tr("has an idle tool, but lots are waiting too long%1").arg(lots);
     case AlarmKind::kPlantRestored:
-      return tr("was restored from a backup: later lots, steps and commands may be missing");
+      return tr("was restored from a backup: later lots, ops and commands may be missing");
     case AlarmKind::kChartViolation:
       return tr("is out of control%1").arg(lots);
     case AlarmKind::kChartHoldFailed:

@@ -183,8 +183,8 @@ QString plantOf(const Evidence& evidence) {
   text += shown(hostColumns(), hostRows(plant, evidence.zone, plant.heardMs), {});
   text += QStringLiteral("<h3>%1</h3>").arg(tr("Services").toHtmlEscaped());
   text += shown(groupColumns(), groupRows(plant, evidence.zone), {});
-  text += QStringLiteral("<h3>%1</h3>").arg(tr("Stations").toHtmlEscaped());
-  return text + shown(stationColumns(), stationRows(plant), tr("No station data."));
+  text += QStringLiteral("<h3>%1</h3>").arg(tr("Tools").toHtmlEscaped());
+  return text + shown(stationColumns(), stationRows(plant), tr("No tool data."));
 }
 
 QString readingsOf(const Evidence& evidence, std::int64_t* guardedCells) {
@@ -226,9 +226,9 @@ QString lotStepsOf(const Evidence& evidence) {
           {stepTitle(step), step.station, stepTimesText(state, step, evidence.zone), step.remark};
     }
   }
-  return heading(tr("Completed steps")) +
-         table({tr("Step"), tr("Station"), tr("Plant time"), tr("Measurement and notes")}, rows,
-               tr("No completed steps."));
+  return heading(tr("Completed ops")) +
+         table({tr("Op"), tr("Tool"), tr("Plant time"), tr("Measurement and notes")}, rows,
+               tr("No completed ops."));
 }
 
 QString lotHistoryOf(const Evidence& evidence) {
@@ -242,7 +242,7 @@ QString lotHistoryOf(const Evidence& evidence) {
   for (const auto& [run, sensors] : evidence.lotRuns.runs) {
     text += QStringLiteral("<h3>%1</h3>").arg(tr("Run %1").arg(run.description).toHtmlEscaped());
     text += line(runTimesText(run, evidence.zone), true);
-    text += shown(lotRunColumns(), lotRunRows(sensors), tr("The station has no sensors."));
+    text += shown(lotRunColumns(), lotRunRows(sensors), tr("The tool has no sensors."));
   }
   return text;
 }

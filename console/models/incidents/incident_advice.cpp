@@ -222,7 +222,7 @@ Advice stationAdvice(const PlantState& state, const AlarmSubject& subject) {
   Advice advice;
   if (subject.kind == AlarmKind::kStationSilent) {
     advice.sentences = {tr("Check that %1 is switched on and connected.").arg(station),
-                        tr("No lots will be dispatched to the station until it responds.")};
+                        tr("No lots will be dispatched to the tool until it responds.")};
   } else if (subject.kind == AlarmKind::kStationObstacle) {
     advice.sentences = {
         tr("Clear the problem that is blocking %1, or log it down to reroute its lots.")
@@ -230,15 +230,15 @@ Advice stationAdvice(const PlantState& state, const AlarmSubject& subject) {
   } else {
     advice.sentences = {
         tr("Check the display on %1 for details.").arg(station),
-        tr("If the station needs repair, log it down so that it receives no more lots.")};
+        tr("If the tool needs repair, log it down so that it receives no more lots.")};
   }
   AdvisedAction down = command(state, CommandAction::kSetStationDown, station);
   AdvisedAction back = command(state, CommandAction::kSetStationStandby, station);
   const QString now = stateOfStation(state, station);
   if (now == QStringLiteral("scheduled-down"))
-    down.refused = tr("The station is already logged down.");
+    down.refused = tr("The tool is already logged down.");
   if (now == QStringLiteral("standby") || now == QStringLiteral("productive")) {
-    back.refused = tr("The station is not down.");
+    back.refused = tr("The tool is not down.");
   }
   advice.acts = {down, back, show("equipment", station, station)};
   return advice;
@@ -246,7 +246,7 @@ Advice stationAdvice(const PlantState& state, const AlarmSubject& subject) {
 
 Advice sensorAdvice(const PlantState& state, const AlarmSubject& subject) {
   Advice advice{true,
-                {tr("Check when the drift began and what the station was running at the time.")},
+                {tr("Check when the drift began and what the tool was running at the time.")},
                 {show("history", subject.name, subject.name)}};
   const SensorInfo* sensor = findSensor(state, subject.name);
   if (sensor != nullptr && !sensor->station.isEmpty()) {
@@ -259,7 +259,7 @@ Advice lotAdvice(const PlantState& state, const Incident& incident) {
   const QString& lot = incident.subject.name;
   if (incident.subject.kind == AlarmKind::kLotQueueTime) {
     return {true,
-            {tr("Expedite the lot, or free up a station for its next step."),
+            {tr("Expedite the lot, or free up a tool for its next op."),
              tr("The lot will be put on hold if it exceeds its queue-time limit.")},
             {show("lots", lot, lot)}};
   }
@@ -419,7 +419,7 @@ Advice adviceForKind(const PlantState& state, const Incident& incident) {
       return blockedLotsAdvice(incident);
     case AlarmKind::kPlantLostPeriod:
       return {true,
-              {tr("Compare each lot with its traveler, and enter the missing lots and steps."),
+              {tr("Compare each lot with its traveler, and enter the missing lots and ops."),
                tr("An engineer then closes the period with the command in the alarm.")},
               {show("lots", tr("lots"), {})}};
     case AlarmKind::kPlantRestored:

@@ -65,14 +65,8 @@ bool isInScope(const Incident& incident, IncidentScope scope) {
   switch (scope) {
     case IncidentScope::kOpen:
       return isOpen(incident);
-    case IncidentScope::kUnacknowledged:
-      return isOpen(incident) && incident.unacknowledged > 0;
-    case IncidentScope::kShelved:
-      return incident.state == IncidentState::kShelved;
     case IncidentScope::kSuppressed:
-      return incident.state == IncidentState::kSuppressed;
-    case IncidentScope::kOutOfService:
-      return incident.state == IncidentState::kOutOfService;
+      return !isOpen(incident) && incident.state != IncidentState::kOver;
     case IncidentScope::kEarlier:
       return incident.state == IncidentState::kOver;
   }
@@ -130,8 +124,7 @@ QList<IncidentRow> incidentRows(const QList<Incident>& incidents, IncidentScope 
                                 const QSet<QString>& unfolded, bool all) {
   QList<IncidentRow> rows;
   rows.reserve(incidents.size());
-  const bool byCause = scope == IncidentScope::kOpen || scope == IncidentScope::kUnacknowledged ||
-                       scope == IncidentScope::kEarlier;
+  const bool byCause = scope != IncidentScope::kSuppressed;
   bool isShown = false;
   bool isUnfolded = false;
   for (const Incident& incident : incidents) {
@@ -152,7 +145,6 @@ QList<IncidentRow> incidentRows(const QList<Incident>& incidents, IncidentScope 
 
 int countIn(const QList<Incident>& incidents, IncidentScope scope) {
   if (scope == IncidentScope::kOpen) return countOpen(incidents);
-  if (scope == IncidentScope::kUnacknowledged) return countUnacknowledged(incidents);
   return int(std::count_if(incidents.cbegin(), incidents.cend(),
                            [scope](const Incident& one) { return isInScope(one, scope); }));
 }

@@ -7,7 +7,8 @@
 
 namespace cohort::console {
 
-enum class IncidentScope { kOpen, kUnacknowledged, kShelved, kSuppressed, kOutOfService, kEarlier };
+/// kSuppressed covers shelved alarms, manual holds and equipment that is out of service.
+enum class IncidentScope { kOpen, kSuppressed, kEarlier };
 
 struct IncidentRow {
   Incident incident;

@@ -4,6 +4,7 @@
 
 #include "console/models/common/translate.h"
 #include "console/models/incidents/alarm_summary.h"
+#include "console/models/incidents/incident_story.h"
 #include "console/models/news/news_text.h"
 #include "console/models/state/failure_text.h"
 #include "console/models/state/host_names.h"
@@ -62,7 +63,7 @@ QStringList postingsAround(const PlantState& state, const Incident& incident, Zo
   for (const NewsRow& row : state.news) {
     if (lines.size() == kMaxEvidencePostings) break;
     if (row.atMs < incident.sinceMs - kBeforeMs || row.atMs > incident.sinceMs + kAfterMs) continue;
-    if (!concerns(row, incident)) continue;
+    if (!concerns(row, incident) || row.subject == u"program.started") continue;
     const QString sentence = newsSentence(state.plant, row);
     if (!sentence.isEmpty()) {
       lines += tr("%1  %2").arg(timeText(row.atMs, zone, true), sentence);
@@ -155,7 +156,15 @@ QString IncidentImpact::ofHost(int host) const {
 
 QString IncidentImpact::of(const Incident& incident, const QList<Incident>& consequences) const {
   const AlarmSubject& subject = incident.subject;
-  if (subject.kind == AlarmKind::kHostLost && isActive(incident)) return ofHost(subject.host);
+  const bool isHostDown = subject.kind == AlarmKind::kHostLost && isActive(incident);
+  if (const auto story = storyOf(state_, incident);
+      story && (story->affects_lots() || !isActive(incident))) {
+    QStringList parts{QString::fromStdString(story->summary())};
+    if (isHostDown) parts += ofHost(subject.host);
+    parts.removeAll(QString());
+    if (!parts.isEmpty()) return parts.join(QStringLiteral("; "));
+  }
+  if (isHostDown) return ofHost(subject.host);
   if (consequences.size() == 1) return incidentSentence(consequences.first());
   if (!consequences.isEmpty()) {
     const QString more = QString::number(consequences.size());
@@ -175,9 +184,10 @@ QString incidentHeadline(const Incident& incident, Zone zone, qint64 nowMs) {
     text = tr("%1, %2, %3 ago")
                .arg(text, timeText(incident.sinceMs, zone), ageText(nowMs - incident.sinceMs));
   } else {
+    const qint64 lengthMs = incident.clearedMs - incident.sinceMs;
     text = tr("%1, %2, for %3")
                .arg(text, timeText(incident.sinceMs, zone),
-                    ageText(incident.clearedMs - incident.sinceMs));
+                    lengthMs < 1'000 ? tr("less than 1 s") : ageText(lengthMs));
   }
   return incident.impact.isEmpty() ? text : tr("%1 · %2").arg(text, incident.impact);
 }

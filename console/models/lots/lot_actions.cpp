@@ -27,7 +27,7 @@ QString lotActionRefusal(CommandAction action, const Lot* lot, const LotDetails&
                  ? QString()
                  : tr("There is nothing to resolve: the lot has no job with an unknown outcome.");
     case CommandAction::kSendLotBack:
-      if (lot->step < 2) return tr("The lot has not completed a step yet.");
+      if (lot->step < 2) return tr("The lot has not completed an op yet.");
       break;
     case CommandAction::kSplitLot:
       if (lot->wafers == 1) return tr("The lot has only one wafer.");

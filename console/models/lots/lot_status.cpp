@@ -3,17 +3,18 @@
 #include <algorithm>
 
 #include "console/models/common/translate.h"
+#include "console/models/lots/op_text.h"
 #include "console/models/state/plan_time.h"
 
 namespace cohort::console {
 
 QString stepText(const PlantState& state, const Lot& lot) {
   if (lot.isLeaving) return tr("exit");
-  const QString number =
-      lot.steps > 0 ? tr("S%1 of %2").arg(lot.step).arg(lot.steps) : tr("S%1").arg(lot.step);
   const RouteStep* const step = stepOf(state.plant.fab, lot, lot.step);
-  if (step == nullptr) return number;
-  return number + QLatin1Char(' ') + workTitle(*step);
+  const bool isNumbered = lot.steps > 0 && (step == nullptr || step->operation.isEmpty());
+  if (!isNumbered) return opTitle(lot.step, step);
+  const QString number = tr("S%1 of %2").arg(lot.step).arg(lot.steps);
+  return step == nullptr ? number : number + u' ' + step->recipe;
 }
 
 QString stageName(LotStage stage) {

@@ -6,7 +6,7 @@
 
 namespace cohort::console {
 
-/// Returns a text such as "S3 of 6 etch-oxide", or "exit" after the last step.
+/// Returns a text such as "op 30 MEASURE", "S3 of 6 etch-oxide", or "exit" after the last step.
 QString stepText(const PlantState& state, const Lot& lot);
 /// Returns the display name of the stage, such as "queued" or "in transit".
 QString stageName(LotStage stage);

@@ -21,7 +21,7 @@ QString noValueText() {
 QString lotTip(const PlantState& state, const Lot& lot, Zone zone) {
   QStringList parts;
   if (lot.wafers > 0) parts += tr("%1 wafers").arg(lot.wafers);
-  if (!lot.carrier.isEmpty()) parts += tr("carrier %1").arg(lot.carrier);
+  if (!lot.carrier.isEmpty()) parts += tr("box %1").arg(lot.carrier);
   parts += tr("product %1").arg(lot.product);
   parts += tr("started %1").arg(fullPlanTimeText(state, lot.releasedMs, zone));
   return parts.join(QStringLiteral(", "));
@@ -180,9 +180,9 @@ QString etaTooltip(const PlantState& state, const Lot& lot, Zone zone) {
 
 QList<Column> lotColumns() {
   return {{tr("Lot"), QStringLiteral("lot"), false, 10},
-          {tr("Carrier"), QStringLiteral("carrier"), false, 8},
+          {tr("Box"), QStringLiteral("carrier"), false, 8},
           {tr("Priority"), QStringLiteral("priority"), false, 9},
-          {tr("Step"), QStringLiteral("step"), false, 22},
+          {tr("Op"), QStringLiteral("step"), false, 22},
           {tr("Location and status"), QStringLiteral("where"), false, 50},
           {tr("Q-time left"), QStringLiteral("qtime"), true, 10},
           {tr("ETA"), QStringLiteral("ready"), true, 12},

@@ -6,6 +6,7 @@
 #include "console/models/common/value_text.h"
 #include "console/models/lots/late_lots.h"
 #include "console/models/lots/lot_status.h"
+#include "console/models/lots/op_text.h"
 #include "console/models/news/news_text.h"
 #include "console/models/state/plan_time.h"
 
@@ -88,12 +89,10 @@ QString quantityText(const scheduling::QuantityRow& quantity) {
 }
 
 /// Names the work of a completed step. The route is only a fallback, because it may have changed.
-QString doneTitle(const scheduling::StepRow& done, const RouteStep* planned) {
-  if (done.details.recipe.empty()) return planned == nullptr ? QString() : planned->recipe;
-  RouteStep recorded;
-  recorded.recipe = toQString(done.details.recipe);
-  recorded.operation = toQString(done.details.operation);
-  return workTitle(recorded);
+void nameDoneStep(const scheduling::StepRow& done, const RouteStep* planned, StepProgress& step) {
+  const bool isRecorded = !done.details.recipe.empty() || planned == nullptr;
+  step.recipe = isRecorded ? toQString(done.details.recipe) : planned->recipe;
+  step.operation = isRecorded ? toQString(done.details.operation) : planned->operation;
 }
 
 void addDone(const PlantState& state, const Lot& lot, const std::vector<scheduling::StepRow>& done,
@@ -121,10 +120,15 @@ void addDone(const PlantState& state, const Lot& lot, const std::vector<scheduli
     const int run = isSkipped || one.is_void ? 0 : ++runs[{one.step, details.recipe}];
     const qint64 pass = one.pass.value_or(0);
     if (run > 1) remarks += pass > 0 ? tr("repeated in pass %1").arg(pass) : tr("repeated");
-    course.append({isSkipped || one.is_void ? StepKind::kSkipped : StepKind::kDone, int(one.step),
-                   doneTitle(one, planned), toQString(one.station), one.started_ms,
-                   one.completed_ms, lot.dueMs != 0 && one.completed_ms > lot.dueMs,
+    course.append({isSkipped || one.is_void ? StepKind::kSkipped : StepKind::kDone,
+                   int(one.step),
+                   {},
+                   toQString(one.station),
+                   one.started_ms,
+                   one.completed_ms,
+                   lot.dueMs != 0 && one.completed_ms > lot.dueMs,
                    remarks.join(QStringLiteral(", "))});
+    nameDoneStep(one, planned, course.last());
   }
 }
 
@@ -171,7 +175,8 @@ QList<StepProgress> routeProgress(const PlantState& state, const Lot& lot,
     const RouteStep* const planned = stepOf(state.plant.fab, lot, step);
     QStringList remarks{holdBefore(step, details)};
     if (planned != nullptr) {
-      next.recipe = workTitle(*planned);
+      next.recipe = planned->recipe;
+      next.operation = planned->operation;
       remarks += ruleRemarks(*planned, step == lot.step);
     }
     const PlannedJob* const job =
@@ -203,8 +208,10 @@ QList<StepProgress> routeProgress(const PlantState& state, const Lot& lot,
 }
 
 QString stepTitle(const StepProgress& step) {
-  const QString number = tr("S%1").arg(step.step);
-  return step.recipe.isEmpty() ? number : tr("%1 %2").arg(number, step.recipe);
+  RouteStep named;
+  named.recipe = step.recipe;
+  named.operation = step.operation;
+  return opTitle(step.step, &named);
 }
 
 QString stepTimesText(const PlantState& state, const StepProgress& step, Zone zone) {
@@ -227,7 +234,7 @@ QString stepTimesText(const PlantState& state, const StepProgress& step, Zone zo
 QString wafersText(const Lot& lot) {
   if (lot.wafers == 0) return {};
   const QString text = lot.wafers == 1 ? tr("1 wafer") : tr("%1 wafers").arg(lot.wafers);
-  return lot.carrier.isEmpty() ? text : tr("%1 in carrier %2").arg(text, lot.carrier);
+  return lot.carrier.isEmpty() ? text : tr("%1 in box %2").arg(text, lot.carrier);
 }
 
 QList<ListedNote> listNotes(const LotDetails& details) {
@@ -266,12 +273,14 @@ QString noteText(const ListedNote& note) {
   return tr("%1; reason: %2").arg(text, toQString(note.reason));
 }
 
-QStringList holdLines(const Lot& lot, const LotDetails& details) {
+QStringList holdLines(const FabInfo& fab, const Lot& lot, const LotDetails& details) {
   QStringList lines;
   const bool works = lot.stage == LotStage::kProcessing || lot.stage == LotStage::kMoving;
   for (const LotDetails::Hold& hold : details.holds) {
     if (hold.step > lot.step) {
-      lines += tr("Future hold at S%1: %2").arg(hold.step).arg(toQString(hold.reason));
+      lines +=
+          tr("Future hold at %1: %2")
+              .arg(opText(hold.step, stepOf(fab, lot, int(hold.step))), toQString(hold.reason));
     } else if (works) {
       lines += tr("Hold after current job: %1").arg(toQString(hold.reason));
     } else {

@@ -18,6 +18,7 @@ struct StepProgress {
   bool isLate = false;      ///< True if the step ends after the lot's due time.
   QString remark;           ///< Additional note, such as "measured 9.4 nm".
   bool hasStarted = false;  ///< True if this is the current step, and the lot is tracked in.
+  QString operation = {};   ///< The op's label; empty if it has none.
   bool operator==(const StepProgress&) const = default;
   bool isPast() const { return kind == Kind::kDone || kind == Kind::kSkipped; }
 };
@@ -43,6 +44,6 @@ QList<ListedNote> listNotes(const LotDetails& details);
 /// Describes a note, such as "Hold 2 released: recipe check; reason: recipe is correct".
 QString noteText(const ListedNote& note);
 /// Returns one line per hold, such as "Future hold at S5: recipe check".
-QStringList holdLines(const Lot& lot, const LotDetails& details);
+QStringList holdLines(const FabInfo& fab, const Lot& lot, const LotDetails& details);
 
 }  // namespace cohort::console

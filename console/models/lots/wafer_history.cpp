@@ -63,9 +63,9 @@ QList<TableRow> omissionRows(const LotDetails& details) {
   if (details.omitted_notes > 0) {
     texts += tr("Older notes: %1; see cohort lots show").arg(details.omitted_notes);
   }
-  if (details.isIncomplete) texts += tr("Earlier steps are no longer available");
+  if (details.isIncomplete) texts += tr("Earlier ops are no longer available");
   for (const LotDetails::WaferGroup& group : details.wafer_groups) {
-    texts += tr("Wafers merged from %1 have their own steps; select them in the slot map")
+    texts += tr("Wafers merged from %1 have their own ops; select them in the slot map")
                  .arg(namesFrom(group.lots).join(QStringLiteral(", ")));
   }
   QList<TableRow> rows;
@@ -109,7 +109,7 @@ LotDetails historyOfWafers(const LotDetails& details, const QStringList& wafers)
 
 QList<Column> waferHistoryColumns() {
   return {{tr("Time"), QStringLiteral("time"), true, 12},
-          {tr("Step or note"), QStringLiteral("entry"), false, 34},
+          {tr("Op or note"), QStringLiteral("entry"), false, 34},
           {tr("User"), QStringLiteral("user"), false, 6}};
 }
 

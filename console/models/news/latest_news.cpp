@@ -16,10 +16,20 @@ bool isRoutineMove(const NewsRow& row) {
          row.subject == u"lot.finished" || isTrackingCommand(row);
 }
 
+/// Returns true for the postings that every start-up or lost host repeats for each service or tool.
+bool isStartUpNews(const NewsRow& row) {
+  if (row.subject == u"service.view") {
+    return fieldOf(row, "departed").isEmpty() || fieldOf(row, "reason") == u"site failed";
+  }
+  return row.subject == u"program.started" ||
+         (row.subject == u"clock.state" && fieldOf(row, "before") == u"unknown") ||
+         (row.subject == u"station.condition" && fieldOf(row, "condition") == u"up");
+}
+
 bool isNotable(const NewsRow& row) {
   // Alarms have their own list above the news, and `alarm.changed` mostly repeats another posting.
   return row.gapTo == 0 && row.subject != u"alarm.changed" && !isRoutineMove(row) &&
-         isDisplayable(row);
+         !isStartUpNews(row) && isDisplayable(row);
 }
 
 }  // namespace

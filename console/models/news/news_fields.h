@@ -1,6 +1,10 @@
 /// Access to the fields of a posting, for formatting. Private to the news formatters.
 #pragma once
 
+#include <algorithm>
+
+#include "console/models/common/translate.h"
+#include "console/models/lots/op_text.h"
 #include "console/models/news/news_text.h"
 #include "console/models/state/host_names.h"
 
@@ -18,6 +22,16 @@ class NewsFields {
   QString host(const char* field) const { return hostName(plant_, fieldOf(row_, field).toInt()); }
   bool is(const char* field) const { return fieldOf(row_, field) == QStringLiteral("true"); }
   bool has(const char* field) const { return !fieldOf(row_, field).isEmpty(); }
+  /// Names the op whose position is in the field.
+  QString op(const char* field = "step") const {
+    return has("operation") ? tr("op %1").arg(name("operation"))
+                            : opText(plant_.fab, name(field).toInt());
+  }
+  /// Returns true if the posting's service has all the members that the plant file gives it.
+  bool isAtFullStrength() const {
+    const auto service = std::ranges::find(plant_.services, name("service"), &ServiceInfo::name);
+    return service != plant_.services.end() && name("members").toInt() >= service->sites.size();
+  }
   /// Returns ": " followed by the field, or an empty string if the field is missing.
   QString because(const char* field = "reason") const {
     return has(field) ? QStringLiteral(": ") + text(field) : QString();

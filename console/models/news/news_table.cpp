@@ -51,19 +51,9 @@ TableRow fieldRow(const PlantState& state, const QString& name, const QString& v
 
 QList<TableRow> newsFieldRows(const PlantState& state, const NewsRow& row, Zone zone) {
   QList<TableRow> rows;
-  QStringList identifiers;
   for (const auto& [name, value] : row.fields) {
-    if (isIdentifier(name)) {
-      identifiers += tr("%1: %2").arg(name, value);
-    } else {
-      rows.append(fieldRow(state, name, value, row.atMs, zone));
-    }
+    if (!isIdentifier(name)) rows.append(fieldRow(state, name, value, row.atMs, zone));
   }
-  if (identifiers.isEmpty()) return rows;
-  Cell hint = cellOf(tr("see tooltip"));
-  hint.tip = identifiers.join(QLatin1Char('\n'));
-  hint.spoken = hint.tip;
-  rows.append({QStringLiteral("identifiers"), {cellOf(tr("identifiers")), hint}});
   return rows;
 }
 

@@ -42,11 +42,10 @@ QString commanded(const NewsFields& n) {
     return tr("set %1 to %2").arg(n.name("station"), n.name("state"));
   }
   if (what == u"comment") return tr("comment on %1: %2").arg(lot, n.name("text"));
-  if (what == u"skip-step") return tr("skip S%1 of %2").arg(n.name("step"), lot);
+  if (what == u"skip-step") return tr("skip %1 of %2").arg(n.op(), lot);
   if (what == u"dedicate") {
-    return n.has("station")
-               ? tr("dedicate S%1 of %2 to %3").arg(n.name("step"), lot, n.name("station"))
-               : tr("remove the dedication of %2 at S%1").arg(n.name("step"), lot);
+    return n.has("station") ? tr("dedicate %1 of %2 to %3").arg(n.op(), lot, n.name("station"))
+                            : tr("remove the dedication of %2 at %1").arg(n.op(), lot);
   }
   if (what == u"qualify") {
     return (n.is("qualified") ? tr("qualify %1 for %2") : tr("disqualify %1 for %2"))

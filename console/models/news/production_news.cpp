@@ -9,25 +9,21 @@ namespace cohort::console {
 
 namespace {
 
-QString newsStepLabel(const NewsFields& n) {
-  return n.has("operation") ? tr("op %1").arg(n.name("operation")) : tr("S%1").arg(n.name("step"));
-}
 QString released(const NewsFields& n) {
   return tr("%1 started (product %2)").arg(n.name("lot"), n.name("product"));
 }
 QString stepStarted(const NewsFields& n) {
-  return tr("%1: track-in of %3 at %2").arg(n.name("station"), newsStepLabel(n), n.name("lots"));
+  return tr("%1: track-in of %3 at %2").arg(n.name("station"), n.op(), n.name("lots"));
 }
 QString stepFinished(const NewsFields& n) {
-  return tr("%1: track-out of %3 at %2").arg(n.name("station"), newsStepLabel(n), n.name("lots"));
+  return tr("%1: track-out of %3 at %2").arg(n.name("station"), n.op(), n.name("lots"));
 }
 QString stepAborted(const NewsFields& n) {
-  return tr("%1: %2 of %3 aborted%4")
-      .arg(n.name("station"), newsStepLabel(n), n.name("lots"), n.because());
+  return tr("%1: %2 of %3 aborted%4").arg(n.name("station"), n.op(), n.name("lots"), n.because());
 }
 QString stepVoided(const NewsFields& n) {
   return tr("%1: track-out of %3 at %2 undone%4")
-      .arg(n.name("station"), newsStepLabel(n), n.name("lots"), n.because());
+      .arg(n.name("station"), n.op(), n.name("lots"), n.because());
 }
 QString moveFinished(const NewsFields& n) {
   return tr("%1 transferred %2 from %3 to %4")
@@ -41,7 +37,7 @@ QString held(const NewsFields& n) {
   return tr("%1 on hold%2").arg(n.name("lot"), n.because());
 }
 QString sentToRework(const NewsFields& n) {
-  return tr("%1 sent to S%2 for rework%3").arg(n.name("lot"), n.name("step"), n.because());
+  return tr("%1 sent to %2 for rework%3").arg(n.name("lot"), n.op(), n.because());
 }
 QString wafersScrapped(const NewsFields& n) {
   const QString text =
@@ -56,9 +52,9 @@ QString cancelled(const NewsFields& n) {
   return tr("%1 removed from WIP (%2)%3").arg(n.name("lot"), how, n.because());
 }
 QString queueTime(const NewsFields& n) {
-  const QString words = n.is("set") ? tr("%1: queue-time limit for S%2 expires soon")
-                                    : tr("%1: queue-time warning for S%2 cleared");
-  return words.arg(n.name("lot"), n.name("to_step"));
+  const QString words = n.is("set") ? tr("%1: queue-time limit for %2 expires soon")
+                                    : tr("%1: queue-time warning for %2 cleared");
+  return words.arg(n.name("lot"), n.op("to_step"));
 }
 
 QString stationStateLabel(const QString& state) {
@@ -124,8 +120,8 @@ QString obstacle(const NewsFields& n) {
   return tr("%1 cannot proceed with %2%3").arg(n.name("station"), n.name("lots"), n.because());
 }
 QString duplicate(const NewsFields& n) {
-  return tr("%1 rejected a duplicate job for %3 at S%2")
-      .arg(n.name("station"), n.name("step"), n.name("lots"));
+  return tr("%1 rejected a duplicate job for %3 at %2")
+      .arg(n.name("station"), n.op(), n.name("lots"));
 }
 QString limit(const NewsFields& n) {
   if (!n.is("set")) return tr("%1 is back within limits").arg(n.name("sensor"));

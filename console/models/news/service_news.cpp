@@ -17,7 +17,8 @@ QString serviceView(const NewsFields& n) {
         .arg(service, n.text("departed"), left, n.because());
   }
   if (n.has("joined")) {
-    return tr("%1: member on %2 joined, now %3").arg(service, n.text("joined"), left);
+    const QString text = tr("%1: member on %2 joined, now %3").arg(service, n.text("joined"), left);
+    return n.isAtFullStrength() ? tr("%1 (full strength)").arg(text) : text;
   }
   return tr("%1 has %2").arg(service, left);
 }
@@ -31,7 +32,7 @@ QString restartAbandoned(const NewsFields& n) {
 QString takeover(const NewsFields& n) {
   const QString work = n.name("kind") == QStringLiteral("move")
                            ? tr("transfer of %1").arg(n.name("lots"))
-                           : tr("S%1 of %2").arg(n.name("step"), n.name("lots"));
+                           : tr("%1 of %2").arg(n.op(), n.name("lots"));
   return tr("Failover from %4 to %1: %2 at %3")
       .arg(n.host("to_site"), work, n.name("station"), n.host("from_site"));
 }
@@ -44,8 +45,8 @@ QString programEnded(const NewsFields& n) {
   return tr("%1 on %2 exited %3").arg(n.name("program"), n.host("site"), how);
 }
 QString drill(const NewsFields& n) {
-  return tr("%1 on %2 paused for a drill at S%3 of %4")
-      .arg(n.name("service"), n.host("site"), n.name("step"), n.name("lots"));
+  return tr("%1 on %2 paused for a drill at %3 of %4")
+      .arg(n.name("service"), n.host("site"), n.op(), n.name("lots"));
 }
 
 QString siteView(const NewsFields& n) {
@@ -54,6 +55,10 @@ QString siteView(const NewsFields& n) {
   if (n.has("joined")) parts += tr("%1 joined").arg(n.text("joined"));
   return parts.isEmpty() ? tr("Host membership confirmed") : parts.join(QStringLiteral("; "));
 }
+QString siteDeparted(const NewsFields& n) {
+  return tr("Host %1 is down (%2)").arg(n.host("site"), n.text("reason"));
+}
+
 QString disk(const NewsFields& n) {
   if (!n.is("fills") && !n.is("short")) {
     return tr("%1: disk space back to normal").arg(n.host("site"));
@@ -153,6 +158,7 @@ NewsFormatters serviceFormatters() {
           {"program.ended", programEnded},
           {"drill.reached", drill},
           {"site.view", siteView},
+          {"site.departed", siteDeparted},
           {"site.disk", disk},
           {"site.path-down", pathDown},
           {"site.path-up", pathUp},

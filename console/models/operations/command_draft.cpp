@@ -75,7 +75,7 @@ QString commandTitle(const catalog::Command& command, const QString& target) {
 
 QString commandLabel(const catalog::Command& command) {
   // A preposition goes with the placeholder after it: "Sign off PM on {station}" is "Sign off PM".
-  static const QRegularExpression kTarget(QStringLiteral("( (of|on|at))? \\{\\w+\\}"));
+  static const QRegularExpression kTarget(QStringLiteral("( of lot| of| on| at)? \\{\\w+\\}"));
   return toQString(command.title).remove(kTarget);
 }
 

@@ -5,6 +5,7 @@
 #include "console/models/common/time_text.h"
 #include "console/models/common/translate.h"
 #include "console/models/lots/lot_status.h"
+#include "console/models/lots/op_text.h"
 #include "console/models/operations/approval_text.h"
 #include "console/models/operations/host_rows.h"
 #include "console/models/stations/station_text.h"
@@ -77,10 +78,10 @@ QString lotConsequence(const PlantState& state, const QString& name, const QStri
   const Lot* const lot = findLot(state, name);
   if (lot == nullptr) return effect;
   if (isOver(*lot)) return tr("The lot is no longer in WIP (%1).").arg(finalStatusText(*lot));
-  if (lot->isLeaving) return tr("The lot has completed its last step. %1").arg(effect);
-  return lot->station.isEmpty()
-             ? tr("The lot is in %2, before step %1. %3").arg(lot->step).arg(lot->area, effect)
-             : tr("The lot is at step %1 on %2. %3").arg(lot->step).arg(lot->station, effect);
+  if (lot->isLeaving) return tr("The lot has completed its last op. %1").arg(effect);
+  const QString op = opText(lot->step, stepOf(state.plant.fab, *lot, lot->step));
+  return lot->station.isEmpty() ? tr("The lot is in %2, before %1. %3").arg(op, lot->area, effect)
+                                : tr("The lot is at %1 on %2. %3").arg(op, lot->station, effect);
 }
 
 bool hasJob(const PlantState& state, const QString& name) {
@@ -91,9 +92,9 @@ bool hasJob(const PlantState& state, const QString& name) {
 QString unscheduledDownConsequence(const PlantState& state, const QString& name) {
   const StationState* const station = findStation(state, name);
   if (station == nullptr || !hasJob(state, name)) {
-    return tr("The station goes down immediately. It is not running any lots.");
+    return tr("The tool goes down immediately. It is not running any lots.");
   }
-  return tr("The station goes down immediately, and its lots are put on hold until you resolve "
+  return tr("The tool goes down immediately, and its lots are put on hold until you resolve "
             "their outcome: %1. The forecast does not include these holds.")
       .arg((station->lots + station->secondLots).join(QStringLiteral(", ")));
 }
@@ -148,9 +149,12 @@ QString commandTitle(const PlantState& state, const CommandDraft& draft) {
   if (draft.action == CommandAction::kExpediteLot && isHot) {
     return tr("Expedite lot %1").arg(draft.target).trimmed();
   }
-  const QString text = title(state, draft.action, draft.target, draft.site, draft.count);
-  if (draft.action != CommandAction::kReleaseLots) return text;
-  return tr("%1: %2").arg(text).arg(catalog::integer_of(draft.arguments, "count").value_or(1));
+  const qint64 count = catalog::integer_of(draft.arguments, "count").value_or(1);
+  if (draft.action == CommandAction::kReleaseLots && !draft.target.isEmpty()) {
+    return (count == 1 ? tr("Start %1 lot of %2") : tr("Start %1 lots of %2"))
+        .arg(QString::number(count), draft.target);
+  }
+  return title(state, draft.action, draft.target, draft.site, draft.count);
 }
 
 QString commandTitle(const PlantState& state, const CommandRecord& record) {

@@ -6,6 +6,7 @@
 
 #include "console/models/common/moment_input.h"
 #include "console/models/common/translate.h"
+#include "console/models/lots/op_text.h"
 #include "console/models/operations/approval_text.h"
 #include "console/models/state/plant_plan.h"
 
@@ -41,7 +42,7 @@ QList<Choice> productChoices(const PlantState& state) {
     choices += describedChoice(
         product.name, route == nullptr
                           ? QString()
-                          : tr("route %1, %2 steps").arg(product.route).arg(route->steps.size()));
+                          : tr("route %1, %2 ops").arg(product.route).arg(route->steps.size()));
   }
   return choices;
 }
@@ -86,9 +87,7 @@ QList<Choice> mergePartners(const PlantState& state, const Lot& lot) {
 }
 
 Choice stepChoice(int step, const RouteStep* planned) {
-  return {QString::number(step), planned == nullptr
-                                     ? tr("S%1").arg(step)
-                                     : tr("S%1 %2").arg(step).arg(workTitle(*planned))};
+  return {QString::number(step), opTitle(step, planned)};
 }
 
 QList<Choice> productSteps(const PlantState& state, const QString& product) {
@@ -133,12 +132,13 @@ QList<Choice> lotSteps(const PlantState& state, const Lot& lot, CommandAction ac
   return choices;
 }
 
-QList<Choice> holdChoices(const LotDetails& details) {
+QList<Choice> holdChoices(const FabInfo& fab, const LotDetails& details) {
   QList<Choice> choices;
   for (const LotDetails::Hold& hold : details.holds) {
     choices += Choice{QString::number(hold.hold),
-                      hold.step == 0 ? toQString(hold.reason)
-                                     : tr("at S%1: %2").arg(hold.step).arg(toQString(hold.reason))};
+                      hold.step == 0
+                          ? toQString(hold.reason)
+                          : tr("at %1: %2").arg(opText(fab, hold.step), toQString(hold.reason))};
   }
   return choices;
 }
@@ -146,13 +146,13 @@ QList<Choice> holdChoices(const LotDetails& details) {
 QList<Choice> valuesFor(const catalog::Command& form, const catalog::Field& field,
                         const PlantState& state, const CommandDraft& draft, const FormData& data) {
   const Lot* const lot = form.target == Target::kLot ? findLot(state, draft.target) : nullptr;
-  if (isHoldNumber(form, field)) return holdChoices(data.lot);
+  if (isHoldNumber(form, field)) return holdChoices(state.plant.fab, data.lot);
   if (draft.action == CommandAction::kMergeLots && field.name == "into" && lot != nullptr) {
     return mergePartners(state, *lot);
   }
   if (draft.action == CommandAction::kSetStationDown && field.name == "state") {
     return {{QStringLiteral("scheduled-down"), tr("PM (scheduled)")},
-            {QStringLiteral("unscheduled-down"), tr("Unscheduled")}};
+            {QStringLiteral("unscheduled-down"), tr("Breakdown (unscheduled)")}};
   }
   if (field.type == FieldType::kStep) {
     return lot != nullptr ? lotSteps(state, *lot, draft.action) : productSteps(state, draft.target);
@@ -196,6 +196,12 @@ catalog::Command formOf(const PlantState& state, CommandAction action) {
     if (action == CommandAction::kScrapWafers && field.presence == Presence::kOptional) {
       field.presence = Presence::kOneOf;
     }
+    // The Charts screen has set these already.
+    if (action == CommandAction::kSaveChart && field.presence == Presence::kOptional) {
+      field.is_advanced = field.name != "hold" && field.name != "lsl" && field.name != "usl";
+    }
+    if (field.label == "Station") field.label = "Tool";
+    if (field.label == "Step") field.label = "Op";
   }
   return form;
 }
@@ -210,9 +216,6 @@ void addInitialValues(const PlantState& state, CommandDraft& draft) {
   if (draft.action == CommandAction::kExpediteLot && !arguments.contains("due_in_ms") &&
       !arguments.contains("due")) {
     arguments.try_emplace("priority", "hot");
-  }
-  if (draft.action == CommandAction::kSetStationDown) {
-    arguments.try_emplace("state", "scheduled-down");
   }
   if (draft.action == CommandAction::kShelveAlarm) arguments.try_emplace("minutes", "60");
   const Lot* const lot = findLot(state, draft.target);

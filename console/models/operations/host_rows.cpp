@@ -301,7 +301,7 @@ QList<TableRow> hostRows(const PlantState& state, Zone zone, qint64 nowMs) {
                                 : tr("%1 of %2").arg(services.running).arg(services.there);
     const QString left = lastLeft(state, site);
     Cell name = cellOf(siteName(state, site));
-    name.tip = tr("%1, site %2").arg(name.text).arg(site);
+    name.tip = tr("%1 (number %2 in the plant file)").arg(name.text).arg(site);
     rows.append({QString::number(site),
                  {name, stateCell(state, site, zone), age, loadCell(host), memoryCell(host),
                   diskCell(host), clockCell(host), cellOf(running, services.running),

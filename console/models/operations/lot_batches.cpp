@@ -63,10 +63,10 @@ BatchItem planExperiment(const QString& lot, const std::string& slotList, catalo
   BatchItem item{lot,
                  {split, draftOf(CommandAction::kEditRoute, toQString(child), edit)},
                  {draftOf(CommandAction::kEditRoute, lot, edit)}};
-  item.remark = tr("slots %1 become lot %2, which runs the changed step S%3")
-                    .arg(toQString(slotList), toQString(child), QString::number(step));
+  item.remark = tr("slots %1 become lot %2, which runs the changed op")
+                    .arg(toQString(slotList), toQString(child));
   if (!mergeStep) return item;
-  if (*mergeStep <= step) item.refusal = tr("the merge step must come after the changed step");
+  if (*mergeStep <= step) item.refusal = tr("the merge op must come after the changed op");
   // The hold comes first, so that the new lot inherits it.
   item.steps.prepend(draftOf(CommandAction::kHoldLot, lot, {{"step", std::to_string(*mergeStep)}}));
   item.checks.prepend(split);
@@ -126,7 +126,7 @@ CommandBatch experimentBatch(const PlantState& state, const QString& lot,
   CommandBatch batch;
   const std::string slotList = slotsArgument(slotNumbers);
   batch.title = tr("Start an experiment on lot %1").arg(lot);
-  batch.effect = tr("The wafers in slots %1 are split off into a new lot, which runs one step with "
+  batch.effect = tr("The wafers in slots %1 are split off into a new lot, which runs one op with "
                     "another recipe, a variant or other limits.")
                      .arg(toQString(slotList));
   batch.form = experimentForm(state);

@@ -32,7 +32,9 @@ QString errorText(qint64 errorNs) {
 
 QString clockLine(const PlantState& state, qint64 nowMs, Zone zone) {
   QString line = timeText(nowMs, zone);
-  if (state.clock.known) line += QLatin1Char(' ') + errorText(state.clock.errorNs);
+  // A smaller error does not affect the displayed seconds. The Hosts tab always shows it.
+  if (state.clock.known && state.clock.errorNs >= kNsPerSecond / 2)
+    line += QLatin1Char(' ') + errorText(state.clock.errorNs);
   line += plantTime(state, nowMs);
   const double factor = state.plant.clockFactor;
   if (factor != 1) line += tr(" · SIMULATED x%1").arg(factor, 0, 'g', 4);

@@ -38,8 +38,14 @@ QString screenKeywords(const QString& screen) {
       {QStringLiteral("news"), "messages events log postings"},
       {QStringLiteral("history"), "trends sensors readings curves plots charts"},
       {QStringLiteral("settings"), "theme dark light time zone sound preferences options"},
+      {QStringLiteral("setup-backup"), "backup"},
       {QStringLiteral("about"), "version help information"}};
   return QString::fromLatin1(kWords.value(screen, ""));
+}
+
+PaletteEntry screenEntry(const PaletteScreen& screen) {
+  const bool isTask = screen.id.startsWith(kSetupPrefix);
+  return {isTask ? tr("set-up") : tr("screen"), screen.title, tr("open"), screen.keys};
 }
 
 /// Collects the best matches of each kind.
@@ -162,7 +168,7 @@ class Finder {
       const bool byWord =
           rank < 0 && words.rank(screen.title + QLatin1Char(' ') + screenKeywords(screen.id)) >= 0;
       if (rank < 0 && !byWord) continue;
-      PaletteEntry entry{tr("screen"), screen.title, tr("open"), screen.keys};
+      PaletteEntry entry = screenEntry(screen);
       entry.screen = screen.id;
       entry.rank = byWord ? 2 : rank;
       found_.append(entry);
@@ -170,7 +176,7 @@ class Finder {
   }
 
   void addLots() {
-    const PaletteQuery words(text_, {tr("lot"), tr("carrier")},
+    const PaletteQuery words(text_, {tr("lot"), tr("box"), tr("carrier")},
                              withCommandKeywords({QStringLiteral("open"), QStringLiteral("why")},
                                                  catalog::Target::kLot));
     const auto name = [](const Lot& one) { return one.name; };
@@ -179,7 +185,7 @@ class Finder {
       PaletteEntry entry{tr("lot"), lot->name, tr("open"),
                          isOver(*lot) ? finalStatusText(*lot) : stageName(lot->stage)};
       if (!lot->station.isEmpty()) entry.status += tr(" at %1").arg(lot->station);
-      if (!lot->carrier.isEmpty()) entry.status += tr(", carrier %1").arg(lot->carrier);
+      if (!lot->carrier.isEmpty()) entry.status += tr(", box %1").arg(lot->carrier);
       entry.rank = rank;
       entry.screen = QStringLiteral("lots");
       entry.target = lot->name;
@@ -199,10 +205,12 @@ class Finder {
   void addStations() {
     using catalog::Target;
     const QStringList acts = withCommandKeywords({QStringLiteral("open")}, Target::kStation);
-    const PaletteQuery words(text_, {tr("station")}, withCommandKeywords(acts, Target::kVehicle));
+    const PaletteQuery words(text_, {tr("tool"), tr("station")},
+                             withCommandKeywords(acts, Target::kVehicle));
     const auto name = [](const StationState& one) { return one.name; };
     for (const auto& [rank, station] : best(state_.figures.stations, words, name)) {
-      PaletteEntry entry{tr("station"), station->name, tr("open"), station->state};
+      PaletteEntry entry{isVehicle(station->kind) ? tr("vehicle") : tr("tool"), station->name,
+                         tr("open"), station->state};
       entry.rank = rank;
       entry.screen = QStringLiteral("equipment");
       entry.target = station->name;
@@ -329,7 +337,7 @@ QList<PaletteEntry> findInPlant(const PaletteContext& view, const QString& text)
   if (typed.isEmpty()) {
     QList<PaletteEntry> entries = recentEntries(view);
     for (const PaletteScreen& screen : view.screens) {
-      PaletteEntry entry{tr("screen"), screen.title, tr("open"), screen.keys};
+      PaletteEntry entry = screenEntry(screen);
       entry.screen = screen.id;
       const bool isAlreadyListed =
           std::any_of(entries.cbegin(), entries.cend(),

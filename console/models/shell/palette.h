@@ -26,6 +26,9 @@ struct PaletteEntry {
   QString id() const { return kind + QLatin1Char(' ') + name + QLatin1Char(' ') + act; }
 };
 
+/// Prefix of the IDs under which set-up tasks are listed and opened like screens.
+inline constexpr QLatin1String kSetupPrefix("setup-");
+
 struct PaletteScreen {
   QString id;
   QString title;

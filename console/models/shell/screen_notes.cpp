@@ -70,24 +70,6 @@ QString lotsNote(const PlantState& state) {
                          : tr("%1/%2 at risk").arg(late.count).arg(late.inPlant);
 }
 
-QString hostsNote(const PlantState& state) {
-  const auto present = std::count_if(state.sites.cbegin(), state.sites.cend(),
-                                     [](const SiteState& site) { return site.inView; });
-  const auto out = std::ranges::count_if(
-      state.hosts.hosts, [](const HostReport& host) { return host.absence.sinceMs != 0; });
-  if (out > 0 && present == state.sites.size()) return tr("%1 out").arg(out);
-  return tr("%1 of %2").arg(present).arg(state.sites.size());
-}
-
-/// Returns the time of the most recent user command.
-QString auditNote(const PlantState& state, Zone zone) {
-  qint64 latest = 0;
-  for (const QList<CommandRecord>* const commands : {&state.commands, &state.othersCommands}) {
-    if (!commands->isEmpty()) latest = std::max(latest, commands->last().sentMs);
-  }
-  return latest == 0 ? QString() : tr("last %1").arg(axisTimeText(latest, zone, false));
-}
-
 }  // namespace
 
 QHash<QString, QString> screenNotes(const PlantState& state, const QList<Incident>& incidents,
@@ -100,9 +82,7 @@ QHash<QString, QString> screenNotes(const PlantState& state, const QList<Inciden
           {QStringLiteral("news"),
            state.news.isEmpty() ? QString() : axisTimeText(state.news.last().atMs, zone, true)},
           {QStringLiteral("lots"), lotsNote(state)},
-          {QStringLiteral("history"), tr("%1 sensors").arg(state.sensors.size())},
-          {QStringLiteral("hosts"), hostsNote(state)},
-          {QStringLiteral("audit"), auditNote(state, zone)}};
+          {QStringLiteral("history"), tr("%1 sensors").arg(state.sensors.size())}};
 }
 
 }  // namespace cohort::console

@@ -57,7 +57,7 @@ QString commandRefused(const PlantState& state, ShellState shell, CommandAction 
     return tr("Not connected: commands are disabled until the connection is restored.");
   }
   if (shell == ShellState::kBlocked) {
-    return tr("No quorum: commands are disabled until the site recovers.");
+    return tr("No quorum: commands are disabled until the host recovers.");
   }
   if (state.recorded) return tr("Commands are not available in a recording.");
   if (shell == ShellState::kStale) {

@@ -8,6 +8,7 @@
 
 #include "console/models/common/translate.h"
 #include "console/models/lots/lot_status.h"
+#include "console/models/lots/op_text.h"
 #include "console/models/news/news_text.h"
 #include "console/models/state/plan_time.h"
 #include "console/models/state/plant_plan.h"
@@ -265,19 +266,19 @@ QHash<QString, QList<const PlannedJob*>> nextJobs(const PlantState& state, qsize
 QString planBarText(const PlantState& state, const PlanBar& bar, Zone zone) {
   const QString from = planTimeText(state, bar.span.fromMs, zone);
   if (bar.kind == BarKind::kDown) return tr("%1 since %2").arg(bar.why, from);
-  QString text = tr("%1, step S%2: %3 to %4, %5")
+  QString text = tr("%1, %2: %3 to %4, %5")
                      .arg(bar.lots.join(QStringLiteral(", ")))
-                     .arg(bar.step)
+                     .arg(opText(state.plant.fab, bar.step))
                      .arg(from, planTimeText(state, bar.span.toMs, zone), barLabel(bar));
   if (bar.lateFromMs != 0) text += tr(", overdue");
   return text;
 }
 
 QList<Column> planColumns() {
-  return {{tr("Station"), QStringLiteral("station"), false, 12},
+  return {{tr("Tool"), QStringLiteral("station"), false, 12},
           {tr("Area"), QStringLiteral("area"), false, 12},
           {tr("Lots"), QStringLiteral("lots"), false, 30},
-          {tr("Step"), QStringLiteral("step"), true, 6},
+          {tr("Op"), QStringLiteral("step"), true, 6},
           {tr("From"), QStringLiteral("from"), true, 12},
           {tr("To"), QStringLiteral("to"), true, 12},
           {tr("State"), QStringLiteral("state"), false, 18}};
@@ -300,7 +301,7 @@ QList<TableRow> planRows(const PlantState& state, const QList<StationTrack>& tra
           {id,
            {cellOf(track.station), cellOf(track.area), cellOf(bar.lots.join(QStringLiteral(", "))),
             bar.step == 0 ? cellOf(QStringLiteral("–"), 0)
-                          : cellOf(tr("S%1").arg(bar.step), bar.step),
+                          : cellOf(opText(state.plant.fab, bar.step), bar.step),
             begin, cellOf(planTimeText(state, bar.span.toMs, zone), bar.span.toMs), what}});
     }
   }

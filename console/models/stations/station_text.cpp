@@ -5,6 +5,7 @@
 #include "console/models/common/translate.h"
 #include "console/models/common/value_text.h"
 #include "console/models/lots/lot_status.h"
+#include "console/models/lots/op_text.h"
 #include "console/models/state/plan_time.h"
 #include "console/models/state/plant_plan.h"
 #include "console/models/stations/station_plan.h"
@@ -75,7 +76,7 @@ QString jobText(const PlantState& state, const StationState& station) {
   if (station.lots.isEmpty() || step == nullptr) return loadText(station);
   const QString lots =
       station.secondLots.isEmpty() ? loadText(station) : station.lots.join(QStringLiteral(", "));
-  return tr("%1: step %2, %3").arg(lots).arg(station.step).arg(step->recipe) +
+  return tr("%1: %2, %3").arg(lots, opText(station.step, step), step->recipe) +
          secondJobSuffix(station);
 }
 
@@ -88,8 +89,8 @@ QString lastJobText(const PlantState& state, const StationState& station, Zone z
         std::find_if(track.bars.crbegin(), track.bars.crend(),
                      [](const PlanBar& bar) { return bar.kind == PlanBar::Kind::kDone; });
     if (last == track.bars.crend()) continue;
-    text = tr("%1: step %2, %3 %4")
-               .arg(last->lots.join(QStringLiteral(", ")), QString::number(last->step),
+    text = tr("%1: %2, %3 %4")
+               .arg(last->lots.join(QStringLiteral(", ")), opText(state.plant.fab, last->step),
                     last->why.isEmpty() ? tr("ended") : last->why,
                     planTimeText(state, last->span.toMs, zone));
   }
@@ -259,12 +260,12 @@ QList<StationFact> stationFacts(const PlantState& state, const StationState& sta
 }
 
 QList<Column> stationColumns() {
-  return {{tr("Station"), QStringLiteral("station"), false, 12},
+  return {{tr("Tool"), QStringLiteral("station"), false, 12},
           {tr("Area"), QStringLiteral("area"), false, 10},
           {tr("Family"), QStringLiteral("family"), false, 12},
           {tr("State"), QStringLiteral("state"), false, 14},
           {tr("Lots"), QStringLiteral("lots"), false, 26},
-          {tr("Step"), QStringLiteral("step"), true, 5},
+          {tr("Op"), QStringLiteral("step"), true, 5},
           {tr("Time left"), QStringLiteral("left"), true, 8},
           {tr("Queue"), QStringLiteral("waiting"), true, 7},
           {tr("Jobs"), QStringLiteral("jobs"), true, 6},
@@ -298,7 +299,8 @@ QList<TableRow> stationRows(const PlantState& state, const StationFilter& filter
     rows.append(
         {station.name,
          {cellOf(station.name), cellOf(station.area), cellOf(family), word, loadCell(station),
-          cellOf(station.step > 0 ? tr("S%1").arg(station.step) : none, station.step),
+          cellOf(station.step > 0 ? opText(station.step, jobStep(state, station)) : none,
+                 station.step),
           cellOf(left == 0 ? none : minutesText(left), left), total(numberCell(station.waiting)),
           total(numberCell(station.jobs)), shareCell(station.utilisation),
           shareCell(1 - station.downShare), nextPmCell(state, station),

@@ -7,6 +7,7 @@
 #include <QVBoxLayout>
 
 #include "console/models/common/time_cell.h"
+#include "console/models/history/open_logs.h"
 #include "console/pages/charts/control_chart_view.h"
 #include "console/pages/charts/run_pane.h"
 #include "console/pages/common/data_table.h"
@@ -42,7 +43,7 @@ QList<TableRow> chartRows(const QList<ChartRun>& runs, Zone zone) {
   for (qsizetype number = runs.size(); number > 0; --number) {
     const ChartRun& run = runs[number - 1];
     rows.append({run.name,
-                 {numberCell(number), cellOf(run.name),
+                 {numberCell(number), cellOf(run.plantLots.isEmpty() ? run.name : QString()),
                   momentCell(dateTimeText(run.endMs, zone), run.endMs), cellOf(run.lots),
                   cellOf(run.valueText, run.location.value.value_or(0)), cellOf(run.result),
                   cellOf(run.notes.join(QStringLiteral("; ")))}});
@@ -231,7 +232,8 @@ void ChartsPage::adaptToLogs() {
   saved_->hide();
   headerSlot()->addWidget(traces_);
   table_->hideColumn(table_->model()->columnCount() - 1);  // Decisions and comments.
-  query_.sensor = state().sensors.value(0).name;
+  const QString worst = snapshot().logs->ranking.value(0).sensor;
+  query_.sensor = worst.isEmpty() ? state().sensors.value(0).name : worst;
   queryChanged();
 }
 
@@ -279,6 +281,11 @@ void ChartsPage::updateChoices() {
   setChoices(recipe_, tr("Most recent"), chart_.recipes, query_.recipe);
   setChoices(step_, tr("Whole run"), chart_.steps, query_.step);
   setChoices(baselineStart_, tr("First run"), names(chart_.runs), query_.baselineStart);
+  for (qsizetype at = 0; at < chart_.runs.size() && !baselineStart_->isOpen(); ++at) {
+    const ChartRun& run = chart_.runs.at(at);
+    if (run.plantLots.isEmpty()) continue;
+    baselineStart_->setItemText(int(at) + 1, tr("No. %1, %2").arg(at + 1).arg(run.lots));
+  }
 }
 
 void ChartsPage::showChart() {
@@ -298,6 +305,9 @@ void ChartsPage::showChart() {
   view_->setVisible(!chart_.runs.isEmpty());
   rows_.assign(chartRows(chart_.runs, snapshot().zone));
   rows_.resort();
+  // A plant's own runs are known by their lots; their names are job keys.
+  const auto isOwn = [](const ChartRun& run) { return !run.plantLots.isEmpty(); };
+  table_->setColumnHidden(1, std::ranges::all_of(chart_.runs, isOwn));
   pane_->setVisible(!chart_.runs.isEmpty() && !snapshot().logs);
   selectRun();
   const bool hasSubject = !query_.savedChart.isEmpty() || !query_.sensor.isEmpty();

@@ -55,9 +55,12 @@ RunPane::RunPane(QWidget* parent)
 
 void RunPane::present(const Snapshot& snapshot, const std::optional<RunReview>& review) {
   showEmpty(!review);
-  setTitle(review ? tr("Run %1").arg(review->run.name) : QString());
-  if (!review) return shownRun_.clear();
+  if (!review) {
+    setTitle({});
+    return shownRun_.clear();
+  }
   const ChartRun& run = review->run;
+  setTitle(run.plantLots.isEmpty() ? tr("Run %1").arg(run.name) : tr("Run of %1").arg(run.lots));
   QStringList facts = {dateTimeText(run.endMs, snapshot.zone)};
   if (!run.valueText.isEmpty()) facts += tr("value %1").arg(run.valueText);
   if (!run.result.isEmpty()) facts += run.result;
@@ -65,10 +68,9 @@ void RunPane::present(const Snapshot& snapshot, const std::optional<RunReview>& 
   notes_->setText(run.notes.join(QLatin1Char('\n')));
   notes_->setVisible(!run.notes.isEmpty());
   lots_.assign(affectedLotRows(*snapshot.state, *review));
-  const QString heading = !run.isViolation() ? tr("Lots of this run")
-                          : review->lastGoodRun.isEmpty()
-                              ? tr("Lots since the start of the chart")
-                              : tr("Lots since good run %1").arg(review->lastGoodRun);
+  const QString heading = !run.isViolation()              ? tr("Lots of this run")
+                          : review->lastGoodRun.isEmpty() ? tr("Lots since the start of the chart")
+                                                          : tr("Lots since the last good run");
   lotsHeading_->setText(tr("%1: %2").arg(heading).arg(lots_.totalCount()));
   caveat_->setText(review->caveat);
   caveat_->setVisible(!review->caveat.isEmpty());
@@ -84,7 +86,7 @@ void RunPane::showTools(const PlantState& state, const RunReview& review) {
     const StationState* const station = findStation(state, tool.name);
     const QString role = tool.lots == 0
                              ? tr("charted tool")
-                             : tr("previous step, %1 of %2").arg(tool.lots).arg(review.lots.size());
+                             : tr("previous op, %1 of %2").arg(tool.lots).arg(review.lots.size());
     rows.append({tool.name,
                  {cellOf(tool.name), cellOf(role),
                   cellOf(station == nullptr ? QString() : stationStateName(*station))}});

@@ -35,12 +35,13 @@ bool beginsWithReason(const CommandDraft& draft) {
   if (draft.arguments.contains("slots") &&
       (draft.action == kScrapWafers || draft.action == kSplitLot))
     return true;
+  if (draft.action == kSetStationDown) return draft.arguments.contains("state");
   if (draft.action == kSignOffPm) return draft.arguments.contains("plan");
   if (draft.action == kQualify || draft.action == kDisqualify) {
     return draft.arguments.contains("recipe");
   }
-  return !draft.target.isEmpty() && (draft.action == kShelveAlarm || draft.action == kTakeHostOut ||
-                                     draft.action == kHoldLot || draft.action == kSetStationDown);
+  return !draft.target.isEmpty() &&
+         (draft.action == kShelveAlarm || draft.action == kTakeHostOut || draft.action == kHoldLot);
 }
 
 /// Makes Tab follow the rows of `form`, and then the buttons.

@@ -1,5 +1,7 @@
 #include "console/pages/commands/command_form.h"
 
+#include <QFormLayout>
+#include <QPushButton>
 #include <QScopedValueRollback>
 #include <algorithm>
 
@@ -34,9 +36,39 @@ CommandForm::CommandForm(PlantStatePtr state, Zone zone, catalog::Command form, 
   const QScopedValueRollback updating(isUpdating_, true);
   const bool hasTarget = !draft->target.isEmpty();
   addInitialValues(*state_, *draft);
+  std::vector<const catalog::Field*> folded;
   for (const catalog::Field& field : form_.fields) {
-    if (!hasTarget || &field != targetFieldOf(form_)) addEditor(field, layout, parent);
+    if (hasTarget && &field == targetFieldOf(form_)) continue;
+    // A chart's values repeat what its screen shows. Any other value must be seen.
+    const bool mayFold = catalog::text_of(draft->arguments, field.name).empty() ||
+                         draft->action == CommandAction::kSaveChart;
+    if (field.is_advanced && mayFold) {
+      folded.push_back(&field);
+    } else {
+      addEditor(field, layout, parent);
+    }
   }
+  if (!folded.empty()) addFolded(folded, layout, parent);
+}
+
+void CommandForm::addFolded(const std::vector<const catalog::Field*>& fields, QFormLayout* layout,
+                            QWidget* parent) {
+  auto* const more = new QPushButton(tr("More options"), parent);
+  more->setAutoDefault(false);
+  more->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+  addFormRow(layout, {}, more);
+  const std::size_t first = rows_.size();
+  for (const catalog::Field* const field : fields) {
+    addEditor(*field, layout, parent);
+    layout->setRowVisible(rows_.back().editor->widget(), false);
+    rows_.back().isFolded = true;
+  }
+  connect(more, &QPushButton::clicked, this, [this, layout, more, first] {
+    for (const Row& row : rows_) layout->setRowVisible(row.editor->widget(), true);
+    rows_.at(first).editor->input()->setFocus();
+    layout->setRowVisible(more, false);
+    emit changed();
+  });
 }
 
 void CommandForm::addEditor(const catalog::Field& field, QFormLayout* layout, QWidget* parent) {
@@ -54,7 +86,9 @@ void CommandForm::addEditor(const catalog::Field& field, QFormLayout* layout, QW
   editor->setChoices(choices);
   editor->setText(value);
   QString label = toQString(field.label);
-  if (field.type == catalog::FieldType::kDuration) label = tr("%1 (plant hours)").arg(label);
+  if (field.type == catalog::FieldType::kDuration) {
+    label = (state_->plant.clockFactor == 1 ? tr("%1 (hours)") : tr("%1 (plant hours)")).arg(label);
+  }
   if (field.type == catalog::FieldType::kTime || field.type == catalog::FieldType::kDate ||
       field.type == catalog::FieldType::kEventTime) {
     label = tr("%1 (%2)").arg(label, zoneText(state_->heardMs, zone_));
@@ -148,7 +182,8 @@ QList<QWidget*> CommandForm::mainInputs() const {
   for (const Row& row : rows_) {
     const bool needsValue = row.field->presence == catalog::Presence::kRequired ||
                             (isInGroup(*row.field) && !groupHasValue);
-    if (needsValue || !row.editor->text().isEmpty()) widgets += row.editor->input();
+    if (!row.isFolded && (needsValue || !row.editor->text().isEmpty()))
+      widgets += row.editor->input();
   }
   return widgets;
 }

@@ -46,9 +46,13 @@ class CommandForm : public QObject {
     const catalog::Field* field = nullptr;
     std::unique_ptr<FieldEditor> editor;
     QString error;
+    bool isFolded = false;  ///< True if the row is hidden until the user asks for more options.
   };
 
   void addEditor(const catalog::Field& field, QFormLayout* layout, QWidget* parent);
+  /// Adds hidden rows, and the button that shows them.
+  void addFolded(const std::vector<const catalog::Field*>& fields, QFormLayout* layout,
+                 QWidget* parent);
   void edited(Row& row);
   /// Copies the row's input to the draft.
   void store(Row& row);

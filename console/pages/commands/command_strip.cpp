@@ -2,6 +2,7 @@
 
 #include <QHBoxLayout>
 #include <QMap>
+#include <QPainter>
 #include <QPushButton>
 #include <QSet>
 #include <algorithm>
@@ -21,6 +22,8 @@ namespace cohort::console {
 namespace {
 
 constexpr qsizetype kMaxBulkNames = 5;
+/// Time for which a confirmation, or the summary of missed events, stays in the status bar.
+constexpr qint64 kNoticeMs = 15'000;
 
 /// Summarizes the latest command and the same command for the other lots of its batch: "Hold lot, 3
 /// lots: sent (A-1, A-2); refused (A-3)". Returns an empty string if there are no others.
@@ -59,14 +62,14 @@ CommandStrip::CommandStrip(QWidget* parent)
       seen_(new QPushButton(tr("Dismiss"), this)) {
   setFixedHeight(kHeight);
   auto* row = new QHBoxLayout(this);
-  row->setContentsMargins(2 * kGap, 0, kGap, 0);
+  row->setContentsMargins(kGap, 0, kGap, 0);
   row->setSpacing(kGap);
   row->addWidget(label_, 1);
   for (QPushButton* button : {show_, repeat_, seen_}) {
     button->setFixedHeight(kButtonHeight - 2);
     button->setAutoDefault(false);
     button->setFocusPolicy(Qt::TabFocus);
-    keepSpaceWhenHidden(button, button != repeat_);
+    keepSpaceWhenHidden(button, button == seen_);
     button->hide();
   }
   setTip(show_, tr("Show the incidents from this period, including closed ones."));
@@ -85,6 +88,10 @@ CommandStrip::CommandStrip(QWidget* parent)
 
 QString CommandStrip::text() const {
   return label_->text();
+}
+
+void CommandStrip::paintEvent(QPaintEvent* /*event*/) {
+  QPainter(this).fillRect(rect().adjusted(0, 1, 0, 0), theme().selection);
 }
 
 bool CommandStrip::unread(const CommandRecord& command) const {
@@ -112,7 +119,7 @@ void CommandStrip::present(const Snapshot& snapshot) {
   const auto toRead = std::find_if(commands.crbegin(), commands.crend(),
                                    [this](const CommandRecord& one) { return unread(one); });
   const bool waits = toRead != commands.crend();
-  QString text = tr("No commands sent yet.");
+  QString text;
   shown_.clear();
   bool needsApproval = false;
   if (!commands.isEmpty()) {
@@ -132,7 +139,13 @@ void CommandStrip::present(const Snapshot& snapshot) {
     if (!bulk.isEmpty()) text = tr("%1   %2").arg(timeText(command.sentMs, snapshot.zone), bulk);
   }
   const qint64 commandedMs = commands.isEmpty() ? 0 : commands.last().sentMs;
-  const bool saysMissed = !waits && snapshot.state->missed.toMs > commandedMs;
+  const qint64 missedMs = snapshot.state->missed.toMs;
+  const bool saysMissed =
+      !waits && missedMs > commandedMs && std::abs(snapshot.nowMs - missedMs) < kNoticeMs;
+  const bool isRecent =
+      !commands.isEmpty() && !readIds_.contains(shown_) &&
+      (isPending(commands.last()) || snapshot.nowMs - commands.last().changedMs < kNoticeMs);
+  hasNotice_ = waits || saysMissed || isRecent;
   if (saysMissed) {
     text = missedText(*snapshot.state, snapshot.zone);
     shown_.clear();
@@ -141,8 +154,6 @@ void CommandStrip::present(const Snapshot& snapshot) {
   repeat_->setVisible(needsApproval && !saysMissed);
   label_->setText(text);
   label_->setFont(waits ? strongFont() : textFont());
-  label_->setForegroundRole(commands.isEmpty() && !saysMissed ? QPalette::PlaceholderText
-                                                              : QPalette::WindowText);
   setTarget(seen_, waits ? shown_ : QString());
   seen_->setVisible(waits);
 }

@@ -1,6 +1,5 @@
-/// What became of this console's commands, in one line that every screen has at the same place: the
-/// newest one, or one that was refused or has an unknown outcome until its person has seen that;
-/// or, if it is newer, what this console has missed.
+/// The notice in the status bar: the result of the newest command, or what the console has missed.
+/// A refusal or an unknown outcome stays until the user dismisses it.
 #pragma once
 
 #include <QSet>
@@ -20,8 +19,8 @@ class CommandStrip : public QWidget {
 
   explicit CommandStrip(QWidget* parent = nullptr);
   void present(const Snapshot& snapshot);
-  /// Returns true if the strip shows the result of a command.
-  bool showsCommand() const { return !shown_.isEmpty(); }
+  /// Returns false if there is nothing to tell, or if it has been shown long enough.
+  bool hasNotice() const { return hasNotice_; }
   QString text() const;
   /// Its person has read what stands here. Returns false if there was no need to.
   bool dismiss();
@@ -32,6 +31,9 @@ class CommandStrip : public QWidget {
   /// Emitted when the user wants to repeat a command that needed approval.
   void repeatWanted(const CommandDraft& draft);
 
+ protected:
+  void paintEvent(QPaintEvent* event) override;
+
  private:
   bool unread(const CommandRecord& command) const;
 
@@ -40,6 +42,7 @@ class CommandStrip : public QWidget {
   QPushButton* repeat_;
   QPushButton* seen_;
   Snapshot snapshot_;
+  bool hasNotice_ = false;
   QString shown_;          ///< the command's id
   QSet<QString> readIds_;  ///< of commands that had to be read
 };

@@ -21,7 +21,7 @@ DowntimeFields::DowntimeFields(const CommandDraft* draft, QFormLayout* form, QWi
   hours_->setRange(1, kMaxDowntimeHours);
   hours_->setValue(kDefaultDowntimeHours);
   hours_->setSuffix(tr(" h"));
-  setTip(hours_, tr("The station does not return to production automatically."));
+  setTip(hours_, tr("The tool does not return to production automatically."));
   addFormRow(form, tr("Duration (for the forecast)"), hours_);
 }
 

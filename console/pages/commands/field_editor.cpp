@@ -34,7 +34,7 @@ class TextEditor : public FieldEditor {
  public:
   TextEditor(const catalog::Field& field, QWidget* parent, const Changed& changed)
       : edit_(new QLineEdit(parent)) {
-    edit_->setPlaceholderText(toQString(field.help));
+    edit_->setPlaceholderText(toQString(field.hint));
     // Qt counts UTF-16 units and cuts off in silence, so the plant checks a stated limit.
     if (field.max == 0) edit_->setMaxLength(kMaxInputLength);
     QObject::connect(edit_, &QLineEdit::textChanged, edit_, changed);
@@ -53,7 +53,7 @@ class ListEditor : public FieldEditor {
  public:
   ListEditor(const catalog::Field& field, QWidget* parent, const Changed& changed)
       : edit_(new QPlainTextEdit(parent)) {
-    edit_->setPlaceholderText(tr("One per line: %1").arg(toQString(field.help)));
+    edit_->setPlaceholderText(field.hint.empty() ? tr("one per line") : toQString(field.hint));
     edit_->setTabChangesFocus(true);
     const int margin = int(edit_->document()->documentMargin()) + edit_->frameWidth();
     edit_->setFixedHeight(kListLines * edit_->fontMetrics().lineSpacing() + 2 * margin);
@@ -113,7 +113,8 @@ class IntegerEditor : public FieldEditor {
     box_->setRange(int(field.min) - 1, int(field.max));
     box_->setValue(box_->minimum());
     const bool isOptional = field.presence == catalog::Presence::kOptional;
-    box_->setSpecialValueText(isOptional ? tr("default") : QStringLiteral("–"));
+    const QString usual = field.hint.empty() ? tr("default") : toQString(field.hint);
+    box_->setSpecialValueText(isOptional ? usual : QStringLiteral("–"));
     QObject::connect(box_, &QSpinBox::valueChanged, box_, changed);
   }
   QWidget* widget() const override { return box_; }
@@ -137,7 +138,7 @@ class FlagEditor : public FieldEditor {
     } else {
       button_ = new QCheckBox(parent);
     }
-    button_->setText(buttonText(toQString(field.help)));
+    button_->setText(buttonText(toQString(field.hint.empty() ? field.help : field.hint)));
     QObject::connect(button_, &QAbstractButton::toggled, button_, changed);
   }
   QWidget* widget() const override { return button_; }
@@ -182,7 +183,7 @@ class ChoiceEditor : public FieldEditor {
     box_->setEditable(isEditable);
     if (isEditable) {
       box_->setInsertPolicy(QComboBox::NoInsert);
-      box_->lineEdit()->setPlaceholderText(toQString(field.help));
+      box_->lineEdit()->setPlaceholderText(toQString(field.hint));
       box_->lineEdit()->setAccessibleName(toQString(field.label));
       box_->completer()->setCompletionMode(QCompleter::PopupCompletion);
       box_->completer()->setFilterMode(Qt::MatchContains);

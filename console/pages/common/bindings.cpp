@@ -5,6 +5,7 @@
 #include <QWidget>
 #include <algorithm>
 
+#include "console/pages/common/scan_guard.h"
 #include "platform/base/assert.h"
 
 namespace cohort::console {
@@ -18,10 +19,19 @@ void Bindings::add(QWidget* window, Binding binding) {
   bindings_.append(binding);
   if (!binding.act) return;
   // Two shortcuts with the same keys would block each other.
-  QShortcut*& shortcut = shortcuts_[binding.keys];
-  if (shortcut == nullptr) shortcut = new QShortcut(binding.keys, window);
-  shortcut->setContext(Qt::WindowShortcut);
-  QObject::connect(shortcut, &QShortcut::activated, window, binding.act);
+  if (!actions_.contains(binding.keys)) addShortcut(window, binding.keys);
+  actions_[binding.keys] += binding.act;
+}
+
+void Bindings::addShortcut(QWidget* window, const QKeySequence& keys) {
+  if (guard_ == nullptr) guard_ = new ScanGuard(window);
+  const auto runAll = [this, keys] {
+    for (const std::function<void()>& action : actions_.value(keys)) action();
+  };
+  const bool isScannable =
+      keys[0].key() < Qt::Key_Escape && !keys[0].keyboardModifiers().testFlag(Qt::ControlModifier);
+  QObject::connect(new QShortcut(keys, window), &QShortcut::activated, window,
+                   [this, runAll, isScannable] { isScannable ? guard_->run(runAll) : runAll(); });
 }
 
 Html shortcutSheet(const Bindings& bindings) {

@@ -9,10 +9,11 @@
 
 #include "console/models/common/markup.h"
 
-class QShortcut;
 class QWidget;
 
 namespace cohort::console {
+
+class ScanGuard;
 
 struct Binding {
   QString group;
@@ -29,8 +30,11 @@ class Bindings {
   const QList<Binding>& all() const { return bindings_; }
 
  private:
+  void addShortcut(QWidget* window, const QKeySequence& keys);
+
   QList<Binding> bindings_;
-  QHash<QKeySequence, QShortcut*> shortcuts_;
+  QHash<QKeySequence, QList<std::function<void()>>> actions_;
+  ScanGuard* guard_ = nullptr;
 };
 
 /// The sheet of all keys as rich text, made from the register.

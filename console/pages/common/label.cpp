@@ -3,6 +3,7 @@
 #include <QAction>
 #include <QFormLayout>
 #include <QMessageBox>
+#include <QPushButton>
 #include <QToolTip>
 
 namespace cohort::console {
@@ -50,6 +51,18 @@ void showMessage(QWidget* window, const QString& title, const QString& text, con
   for (QLabel* const label : box->findChildren<QLabel*>()) label->setTextFormat(Qt::PlainText);
   box->setAttribute(Qt::WA_DeleteOnClose);
   box->open();
+}
+
+QWidget* showQuestion(QWidget* window, const QString& title, const QString& text,
+                      const QString& answer, std::function<void()> action) {
+  auto* const box = new QMessageBox(QMessageBox::NoIcon, title, {}, QMessageBox::Cancel, window);
+  box->setTextFormat(Qt::PlainText);
+  box->setText(text);
+  box->setAttribute(Qt::WA_DeleteOnClose);
+  QObject::connect(box->addButton(answer, QMessageBox::AcceptRole), &QPushButton::clicked, window,
+                   std::move(action), Qt::QueuedConnection);
+  box->open();
+  return box;
 }
 
 QString buttonText(QString text) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <QLabel>
+#include <functional>
 
 #include "console/models/common/markup.h"
 
@@ -30,6 +31,10 @@ void addFormRow(QFormLayout* form, const QString& label, QWidget* field);
 /// Opens a message box that deletes itself when it is closed. `note` may be empty.
 void showMessage(QWidget* window, const QString& title, const QString& text, const QString& note,
                  bool isWarning);
+
+/// Opens a question that deletes itself when it is closed. The button `answer` calls `action`.
+QWidget* showQuestion(QWidget* window, const QString& title, const QString& text,
+                      const QString& answer, std::function<void()> action);
 
 /// Returns the text for a button or menu item, in which "&" would mark a shortcut.
 QString buttonText(QString text);

@@ -7,6 +7,7 @@
 #include <QMenu>
 #include <QPushButton>
 #include <QStyleOptionButton>
+#include <QTabBar>
 #include <QVBoxLayout>
 #include <algorithm>
 #include <cstdlib>
@@ -93,6 +94,28 @@ Page::Page(const QString& title, bool filtered, QWidget* parent)
     auto* table = qobject_cast<DataTable*>(now);
     if (table != nullptr && isAncestorOf(table)) lastTable_ = table;
   });
+}
+
+void Page::setTabs(const QList<std::pair<QString, QString>>& pages) {
+  auto* const tabs = new QTabBar(this);
+  tabs->setAccessibleName(tr("Pages of this screen"));
+  tabs->setFont(strongFont());
+  tabs->setDrawBase(false);
+  tabs->setUsesScrollButtons(false);
+  tabs->setFocusPolicy(Qt::NoFocus);
+  for (const auto& [id, title] : pages) {
+    tabs->addTab(title);
+    if (title == title_) tabs->setCurrentIndex(tabs->count() - 1);
+  }
+  tabs->setFixedSize(tabs->sizeHint().width(), kButtonHeight);
+  connect(tabs, &QTabBar::currentChanged, this,
+          [this, tabs, pages, own = tabs->currentIndex()](int index) {
+            if (index == own) return;
+            tabs->setCurrentIndex(own);
+            emit goTo(pages.at(index).first, {});
+          });
+  delete header_->itemAt(0)->widget();
+  header_->insertWidget(0, tabs);
 }
 
 void Page::present(const Snapshot& snapshot) {

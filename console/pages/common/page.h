@@ -57,6 +57,9 @@ class Page : public QWidget {
   Page(const QString& title, bool filtered, QWidget* parent = nullptr);
 
   const QString& title() const { return title_; }
+  /// Replaces the title with tabs that lead to the other pages of the same screen. `pages` are
+  /// their IDs and titles, and include this page.
+  void setTabs(const QList<std::pair<QString, QString>>& pages);
   /// Draws the snapshot; called at most at the rate of batches and only while seen.
   void present(const Snapshot& snapshot);
   /// While it is not seen: it is not drawn, but must not keep an earlier state of a large plant.

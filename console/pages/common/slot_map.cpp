@@ -111,6 +111,15 @@ void SlotMap::setWafers(const std::vector<LotDetails::Slot>& wafers,
   }
 }
 
+void SlotMap::hideEmptyRows(int waferCount) {
+  qint64 last = waferCount;
+  for (const LotDetails::Slot& wafer : wafers_) last = std::max<qint64>(last, wafer.slot);
+  for (const LotDetails::Scrap& scrap : scraps_) last = std::max<qint64>(last, scrap.slot);
+  for (int index = 0; index < kSlotCount; ++index) {
+    buttons_.at(index)->setHidden(index / kSlotMapColumns > (last - 1) / kSlotMapColumns);
+  }
+}
+
 QList<int> SlotMap::pickedSlots() const {
   QList<int> numbers;
   for (int slot = 1; slot <= kSlotCount; ++slot) {

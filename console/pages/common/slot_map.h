@@ -22,6 +22,8 @@ class SlotMap : public QWidget {
   void setWafers(const std::vector<LotDetails::Slot>& wafers,
                  const std::vector<LotDetails::Scrap>& scraps = {});
 
+  /// Hides the rows after the last occupied slot, or after `waferCount` if the wafers are unknown.
+  void hideEmptyRows(int waferCount);
   /// Returns the picked slots in ascending order.
   QList<int> pickedSlots() const;
   QStringList pickedWafers() const;

@@ -23,6 +23,7 @@ namespace {
 constexpr quint64 kFirstEquipmentQueryId = 72'000'000'000;
 constexpr double kToolPaneShare = 0.37;
 constexpr double kMaxFamiliesShare = 0.45;
+constexpr int kMaxSmallFamilyCount = 3;
 /// Widths of the lists below which they hide their secondary columns, and then further ones.
 constexpr int kWideListsWidth = 1'100;
 constexpr int kNarrowListsWidth = 720;
@@ -108,7 +109,11 @@ void EquipmentPage::open(const QString& id) {
   const QString family = stationFamilies(state()).value(name, name);
   if (families_.rowOf(family) >= 0) {
     setFilterText({});
-    familyTable_->selectId(family);
+    if (familyTable_->isHidden() && family != name) {
+      showAllFamilies();
+    } else {
+      familyTable_->selectId(family);
+    }
     toolTable_->selectId(name);
     if (name != id) tabs_->openQueueTab();
   }
@@ -180,6 +185,10 @@ void EquipmentPage::resizeEvent(QResizeEvent* event) {
 void EquipmentPage::fitLists() {
   const int maxRows = std::max(int(height() * kMaxFamiliesShare) / kRowHeight - 1, 2);
   familyTable_->setVisibleRows(std::clamp(families_.rowCount(), 2, maxRows));
+  // If most families have a single tool, their rows would only repeat those of the tools.
+  const Figures& figures = state().figures;
+  familyTable_->setHidden(4 * figures.families.size() > 3 * figures.stations.size() &&
+                          figures.families.size() > kMaxSmallFamilyCount);
   const int room = lists_->width();
   setColumnsHidden(*toolTable_, QStringLiteral("area step"), true);
   setColumnsHidden(*toolTable_, QStringLiteral("left jobs available"), room < kWideListsWidth);

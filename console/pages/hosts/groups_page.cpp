@@ -1,19 +1,16 @@
 #include "console/pages/hosts/groups_page.h"
 
-#include <QHBoxLayout>
 #include <QPushButton>
 #include <QSplitter>
 #include <QTabWidget>
 #include <QVBoxLayout>
 #include <algorithm>
 
-#include "console/models/groups/group_activity.h"
 #include "console/models/groups/group_rows.h"
 #include "console/models/groups/service_matrix.h"
 #include "console/pages/common/data_table.h"
 #include "console/pages/common/detail_pane.h"
 #include "console/pages/common/label.h"
-#include "console/pages/common/list_with_detail.h"
 #include "console/pages/common/narrow_columns.h"
 #include "console/pages/hosts/lane_view.h"
 #include "console/pages/style/theme.h"
@@ -36,10 +33,8 @@ bool memberAt(const PlantState& state, const QString& group, int site) {
 
 GroupsPage::GroupsPage(QWidget* parent)
     : Page(tr("Groups"), true, parent),
-      groups_(groupColumns() + QList<Column>{latestPostingColumn()}),
-      activity_(activityColumns()),
+      groups_(groupColumns()),
       running_(runningColumns()),
-      ownActivity_(ownActivityColumns()),
       members_(memberColumns()),
       views_(viewColumns()),
       requests_(requestColumns()),
@@ -62,8 +57,7 @@ QWidget* GroupsPage::makeList() {
   box->setSpacing(kGap / 2);
   groupTable_ = new DataTable(&groups_, tr("Groups"), list);
   groupTable_->setSelectionMode(QAbstractItemView::SingleSelection);
-  groupTable_->setEmptyText(
-      tr("No groups yet. They appear as soon as the site's daemon reports them."));
+  groupTable_->setEmptyText(tr("No groups yet. They appear as soon as the host reports them."));
   groupTable_->setVisibleRows(kGroupsAtOnce);
   groupTable_->setMinimumHeight(5 * kRowHeight);
   setFilteredTable(groupTable_);
@@ -72,38 +66,18 @@ QWidget* GroupsPage::makeList() {
     lanes_->setView(0);
   });
   box->addWidget(groupTable_, 2);
-  auto* activity = new DataTable(&activity_, tr("Activity of all groups"), list);
-  activity->setEmptyText(tr("No group activity since this console started."));
-  connect(activity, &DataTable::openRequested, this, &GroupsPage::openActivity);
   auto* running = new DataTable(&running_, tr("Jobs of all groups"), list);
   running->setEmptyText(tr("No jobs or transfers are running."));
-  runningPane_ = titled(running);
-  auto* lower = new QHBoxLayout;
-  lower->setSpacing(kGap);
-  lower->addWidget(titled(activity), 1);
-  lower->addWidget(runningPane_, 1);
-  box->addLayout(lower, 1);
+  box->addWidget(makeHeading(running->accessibleName()));
+  box->addWidget(running, 1);
   return list;
-}
-
-QWidget* GroupsPage::titled(DataTable* table) {
-  auto* pane = new QWidget(this);
-  auto* box = new QVBoxLayout(pane);
-  box->setContentsMargins(0, 0, 0, 0);
-  box->setSpacing(kGap / 2);
-  box->addWidget(makeHeading(table->accessibleName()));
-  box->addWidget(table, 1);
-  return pane;
 }
 
 void GroupsPage::resizeEvent(QResizeEvent* event) {
   Page::resizeEvent(event);
-  const bool isWide = window()->width() >= ListWithDetail::kWideLayoutMinWidth;
-  groupTable_->setColumnHidden(groups_.columnCount() - 1, !isWide);
   // The tab Views has each change too.
   hideIfNarrow(*groupTable_, {QStringLiteral("changed"), QStringLiteral("change")});
   hideIfNarrow(*memberTable_, {QStringLiteral("since")});
-  runningPane_->setVisible(isWide);
 }
 
 DetailPane* GroupsPage::makeDetail() {
@@ -133,9 +107,6 @@ QWidget* GroupsPage::makeTabs() {
   tabs_ = new QTabWidget(this);
   tabs_->setDocumentMode(true);
   tabs_->setAccessibleName(tr("Group details"));
-  auto* activity = new DataTable(&ownActivity_, tr("Group activity"), tabs_);
-  activity->setEmptyText(tr("No activity for this group."));
-  connect(activity, &DataTable::openRequested, this, &GroupsPage::openActivity);
   viewTable_ = new DataTable(&views_, tr("Views, newest first"), tabs_);
   viewTable_->setEmptyText(tr("No views received for this group yet."));
   connect(viewTable_, &DataTable::currentIdChanged, this,
@@ -144,9 +115,8 @@ QWidget* GroupsPage::makeTabs() {
   requests->setEmptyText(tr("No jobs are running."));
   auto* commands = new DataTable(&commands_, tr("Commands to members"), tabs_);
   commands->setEmptyText(tr("No commands sent to this group from this console."));
-  tabs_->addTab(activity, tr("Activity"));
   tabs_->addTab(viewTable_, tr("Views"));
-  tabs_->addTab(requests, tr("Requests"));
+  tabs_->addTab(requests, tr("Jobs"));
   tabs_->addTab(commands, tr("Commands"));
   return tabs_;
 }
@@ -184,29 +154,14 @@ void GroupsPage::open(const QString& id) {
   focusMain();
 }
 
-/// A change of members leads to its group, a posting to the news.
-void GroupsPage::openActivity(const QString& id) {
-  const QString rest = id.section(QLatin1Char(' '), 1);
-  if (id.startsWith(QStringLiteral("news "))) {
-    emit goTo(QStringLiteral("news"), rest);
-  } else {
-    open(rest.section(QLatin1Char(' '), 0, -2));
-  }
-}
-
 void GroupsPage::focusMain() {
   groupTable_->setFocus();
 }
 
 void GroupsPage::refresh() {
-  QList<TableRow> groups = groupRows(state(), snapshot().zone);
-  const QHash<QString, Cell> latest = latestPostings(state());
-  for (TableRow& group : groups) group.cells.append(latest.value(group.id));
-  groups_.assign(groups);
+  groups_.assign(groupRows(state(), snapshot().zone));
   groupTable_->selectFirstOnce();
   setCount(groups_.rowCount(), groups_.totalCount());
-  activity_.assign(activityRows(state(), snapshot().zone));
-  activity_.resort();
   running_.assign(runningRows(state()));
   running_.resort();
   refreshDetail();
@@ -227,8 +182,6 @@ void GroupsPage::refreshDetail() {
   members_.assign(memberRows(state(), group(), snapshot().zone, snapshot().nowMs));
   members_.resort();
   memberTable_->setVisibleRows(std::clamp(members_.rowCount(), 3, kMembersAtOnce));
-  ownActivity_.assign(ownActivityRows(state(), group(), snapshot().zone));
-  ownActivity_.resort();
   views_.assign(viewRows(state(), group(), snapshot().zone));
   views_.resort();
   requests_.assign(requestRows(state(), group()));

@@ -1,6 +1,5 @@
-/// Groups: all groups and what they did; of the selected one the members by rank, the
-/// history of its views, running computations, and the commands for members. On a wide window also
-/// what each group did last, and what all of them compute.
+/// The Groups page: all groups and their running jobs, and the selected group's members, views and
+/// commands.
 #pragma once
 
 #include "console/models/common/row_table.h"
@@ -27,28 +26,22 @@ class GroupsPage : public Page {
 
  private:
   QWidget* makeList();
-  /// A table under a heading that says the same as its name.
-  QWidget* titled(DataTable* table);
   DetailPane* makeDetail();
   QWidget* makeTabs();
   void makeCommands();
   void refreshDetail();
   void refreshCommands();
-  void openActivity(const QString& id);
   void ask(CommandAction action);
   QString group() const;
   int selectedSite() const;
 
   RowTable groups_;
-  RowTable activity_;
-  RowTable running_;      ///< computations of all groups
-  RowTable ownActivity_;  ///< of the selected group
+  RowTable running_;  ///< computations of all groups
   RowTable members_;
   RowTable views_;
   RowTable requests_;
   RowTable commands_;
   DataTable* groupTable_ = nullptr;
-  QWidget* runningPane_ = nullptr;
   DataTable* memberTable_ = nullptr;
   DataTable* viewTable_ = nullptr;
   DetailPane* detail_ = nullptr;

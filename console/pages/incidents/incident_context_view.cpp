@@ -20,7 +20,7 @@ IncidentContextView::IncidentContextView(QWidget* parent)
   row->addWidget(table_, 1);
   row->addWidget(stations_, 1);
   table_->setEmptyText(tr("Select an incident to see its timeline."));
-  stations_->setAccessibleName(tr("Station activity at the start of the incident"));
+  stations_->setAccessibleName(tr("Tool activity at the start of the incident"));
   connect(table_, &DataTable::openRequested, this, &IncidentContextView::openRow);
   connect(stations_, &StationGantt::lotPicked, this,
           [this](const QString& lot) { emit opened(QStringLiteral("lots"), lot); });

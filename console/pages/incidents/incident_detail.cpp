@@ -3,9 +3,9 @@
 #include <QVBoxLayout>
 
 #include "console/models/common/translate.h"
+#include "console/models/incidents/incident_story.h"
 #include "console/models/incidents/incident_text.h"
 #include "console/pages/common/label.h"
-#include "console/pages/incidents/production_trends.h"
 #include "console/pages/style/theme.h"
 
 namespace cohort::console {
@@ -14,17 +14,34 @@ namespace {
 
 constexpr int kMaxConsequencesShown = 15;
 
-QString consequencesText(const QList<Incident>& incidents, const Incident& first) {
+/// Leaves out the services that lost a member if `hasStory`, because the story covers them.
+QString consequencesText(const QList<Incident>& incidents, const Incident& first, bool hasStory) {
   QStringList lines;
   for (const Incident& one : incidents) {
-    if (one.cause != first.id) continue;
+    const bool isMembership = one.subject.kind == AlarmKind::kServiceMembers ||
+                              one.subject.kind == AlarmKind::kMemberFailed;
+    if (one.cause != first.id || (hasStory && isMembership)) continue;
     if (lines.size() == kMaxConsequencesShown) {
-      lines += tr("and %1 more").arg(first.consequences - kMaxConsequencesShown);
+      lines += tr("and more: see Show related");
       break;
     }
     lines += incidentSentence(one);
   }
-  return lines.isEmpty() ? tr("None.") : lines.join(QLatin1Char('\n'));
+  return lines.join(QLatin1Char('\n'));
+}
+
+Html storyTable(const Snapshot& snapshot, const services::catalog::FailureStory& story) {
+  const auto host = [&](int site) { return siteName(*snapshot.state, site).toStdString(); };
+  const auto time = [&](qint64 ms) { return timeText(ms, snapshot.zone).toStdString(); };
+  Html table("<table cellpadding='3'>");
+  for (const auto& [label, text] : story.lines(host, time)) {
+    QString heading = toQString(label);
+    for (const QString& line : toQString(text).split(u'\n')) {
+      table += Html("<tr><td><nobr><b>{}</b></nobr></td><td>{}</td></tr>",
+                    {std::exchange(heading, {}), line});
+    }
+  }
+  return table += Html("</table>");
 }
 
 QString capital(const QString& text) {
@@ -61,6 +78,7 @@ IncidentDetail::IncidentDetail(QWidget* parent) : QWidget(parent) {
   auto* box = new QVBoxLayout(this);
   box->setContentsMargins(0, 0, 0, 0);
   box->setSpacing(kGap / 2);
+  story_ = addText(tr("What happened"));
   advice_ = addText(tr("Recommended action"));
   state_ = addText(tr("State"));
   followed_ = addText(tr("Consequences"));
@@ -69,9 +87,6 @@ IncidentDetail::IncidentDetail(QWidget* parent) : QWidget(parent) {
   sensors_ = new SensorTrends(this);
   connect(sensors_, &SensorTrends::opened, this, &IncidentDetail::sensorOpened);
   box->addWidget(sensors_);
-  production_ = addHeading(tr("Production impact"));
-  trends_ = new ProductionTrends(this);
-  box->addWidget(trends_);
   box->addStretch(1);
   setSensors({}, false, Zone::kUtc);
 }
@@ -85,8 +100,8 @@ Label* IncidentDetail::addHeading(const QString& text) {
 }
 
 Label* IncidentDetail::addText(const QString& heading) {
-  addHeading(heading);
   auto* text = new Label(this);
+  headings_.insert(text, addHeading(heading));
   text->setAccessibleName(heading);
   text->setWordWrap(true);
   text->setAlignment(Qt::AlignTop | Qt::AlignLeft);
@@ -109,13 +124,15 @@ void IncidentDetail::present(const Snapshot& snapshot, const Incident& incident,
                              const Advice& advice) {
   advice_->setText(adviceLines(advice));
   state_->setText(stateLines(incident, snapshot.zone));
-  followed_->setText(consequencesText(snapshot.incidents, incident));
+  const auto story = storyOf(*snapshot.state, incident);
+  story_->setRichText(story ? storyTable(snapshot, *story) : Html());
+  followed_->setText(consequencesText(snapshot.incidents, incident, story.has_value()));
   evidence_->setText(
       incidentEvidence(*snapshot.state, incident, snapshot.zone).join(QLatin1Char('\n')));
-  const qint64 beginMs = incident.sinceMs != 0 ? incident.sinceMs : snapshot.state->startedMs;
-  const bool isKnown = trends_->present(snapshot, beginMs, incident.clearedMs);
-  production_->setVisible(isKnown);
-  trends_->setVisible(isKnown);
+  for (const auto [text, heading] : headings_.asKeyValueRange()) {
+    text->setVisible(!text->text().isEmpty());
+    heading->setVisible(!text->text().isEmpty());
+  }
 }
 
 }  // namespace cohort::console

@@ -1,5 +1,5 @@
-/// Details of the selected incident: recommended actions, state, consequences, evidence, readings
-/// and production impact.
+/// Details of the selected incident: the story of a failure, recommended actions, state,
+/// consequences, evidence and readings.
 #pragma once
 
 #include <QWidget>
@@ -11,7 +11,6 @@
 namespace cohort::console {
 
 class Label;
-class ProductionTrends;
 
 class IncidentDetail : public QWidget {
   Q_OBJECT
@@ -34,14 +33,14 @@ class IncidentDetail : public QWidget {
   Label* addHeading(const QString& text);
   Label* addText(const QString& heading);
 
+  QHash<Label*, Label*> headings_;  ///< The heading of each text. Empty sections are hidden.
+  Label* story_ = nullptr;
   Label* state_ = nullptr;
   Label* advice_ = nullptr;
   Label* followed_ = nullptr;
   Label* evidence_ = nullptr;
   Label* readings_ = nullptr;  ///< Section heading.
   SensorTrends* sensors_ = nullptr;
-  Label* production_ = nullptr;  ///< Section heading.
-  ProductionTrends* trends_ = nullptr;
 };
 
 }  // namespace cohort::console

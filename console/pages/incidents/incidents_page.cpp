@@ -31,8 +31,8 @@ constexpr int kFiguresTab = int(IncidentScope::kEarlier) + 1;
 /// remainder.
 constexpr int kListShare = 30;
 constexpr int kMinListRows = 5;
-/// Minimum width at which the flood message fits beside the tabs.
-constexpr int kSideBySideMinWidth = 1'500;
+/// Minimum window width at which the details open together with the screen.
+constexpr int kDetailMinWidth = 1'200;
 
 }  // namespace
 
@@ -64,15 +64,17 @@ void IncidentsPage::showScene() {
 
 void IncidentsPage::resizeEvent(QResizeEvent* event) {
   Page::resizeEvent(event);
-  const bool isBeside = width() >= kSideBySideMinWidth;
-  head_->setDirection(isBeside ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
   showScene();
+}
+
+void IncidentsPage::showEvent(QShowEvent* event) {
+  Page::showEvent(event);
+  if (countOpen(snapshot().incidents) > 0 && window()->width() >= kDetailMinWidth) showDetail();
 }
 
 void IncidentsPage::makePageHeader() {
   tabs_ = new FixedWidthTabBar(tr("Incident status"), this);
-  for (const QString& name : {tr("Open"), tr("Unacknowledged"), tr("Shelved"), tr("Manual holds"),
-                              tr("Suppressed"), tr("Closed")}) {
+  for (const QString& name : {tr("Open"), tr("Suppressed"), tr("Closed")}) {
     tabs_->addNamed(name);
   }
   tabs_->addTab(tr("Statistics"));
@@ -80,12 +82,12 @@ void IncidentsPage::makePageHeader() {
     hasChosen_ = false;
     redraw();
   });
-  head_ = new QHBoxLayout;
-  head_->setSpacing(kGap);
-  head_->addWidget(tabs_);
+  auto* const head = new QHBoxLayout;
+  head->setSpacing(kGap);
+  head->addWidget(tabs_);
   rate_ = new ElidedLabel(this);
-  head_->addWidget(rate_, 1);
-  content()->addLayout(head_);
+  head->addWidget(rate_, 1);
+  content()->addLayout(head);
 }
 
 void IncidentsPage::makeList() {

@@ -10,7 +10,6 @@
 #include "console/models/incidents/incident_rows.h"
 #include "console/pages/common/page.h"
 
-class QBoxLayout;
 class QSplitter;
 class QStackedWidget;
 
@@ -54,6 +53,7 @@ class IncidentsPage : public Page {
   /// Expands and collapses rows with the Right and Left keys.
   bool eventFilter(QObject* watched, QEvent* event) override;
   void resizeEvent(QResizeEvent* event) override;
+  void showEvent(QShowEvent* event) override;
 
  private:
   /// A button with a fixed label. Its target is listed under "Recommended action".
@@ -109,7 +109,6 @@ class IncidentsPage : public Page {
   QList<Incident> subjectOf_;
   QStringList trendSensors_;  ///< Sensors whose trends are shown.
   FixedWidthTabBar* tabs_ = nullptr;
-  QBoxLayout* head_ = nullptr;  ///< Holds the tabs and the alarm rate.
   ElidedLabel* rate_ = nullptr;
   QSplitter* left_ = nullptr;  ///< Holds the list and, in wide windows, the timeline.
   QStackedWidget* stack_ = nullptr;

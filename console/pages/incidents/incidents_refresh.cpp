@@ -51,14 +51,8 @@ QString noRowsText(IncidentScope scope, bool isAlarmServiceKnown) {
   switch (scope) {
     case IncidentScope::kOpen:
       return tr("No open incidents. Past incidents are on the Closed tab.");
-    case IncidentScope::kUnacknowledged:
-      return tr("All alarms are acknowledged.");
-    case IncidentScope::kShelved:
-      return tr("No shelved alarms.");
     case IncidentScope::kSuppressed:
-      return tr("No lots on manual hold.");
-    case IncidentScope::kOutOfService:
-      return tr("No alarms from equipment that is out of service.");
+      return tr("No shelved alarms, manual holds, or alarms of equipment that is out of service.");
     case IncidentScope::kEarlier:
       return tr("No incidents closed in the last 24 hours.");
   }

@@ -78,7 +78,7 @@ LotPane::LotPane(QWidget* parent)
       views_(new QTabBar(this)),
       routeView_(new QWidget(this)),
       route_(new RouteLine(routeView_)),
-      allSteps_(new QPushButton(tr("All steps"), this)),
+      allSteps_(new QPushButton(tr("All ops"), this)),
       history_(new WaferHistoryView(this)),
       news_(newsColumns()),
       newsTable_(new DataTable(&news_, tr("Lot events"), this)) {
@@ -149,7 +149,7 @@ void LotPane::present(const Snapshot& snapshot, const Lot* lot, const LotDetails
   why_->setText(known ? withPlanTimes(state, toQString(details.why), snapshot.zone,
                                       namesFrom(details.user_texts))
                       : LotStatusFormatter(state, snapshot.zone).textOf(*lot));
-  const QStringList holds = holdLines(*lot, shown);
+  const QStringList holds = holdLines(state.plant.fab, *lot, shown);
   holds_->setText(holds.join(QLatin1Char('\n')));
   holds_->setVisible(!holds.isEmpty());
   times_->setText(timesText(state, *lot, snapshot.zone));
@@ -163,6 +163,7 @@ void LotPane::present(const Snapshot& snapshot, const Lot* lot, const LotDetails
   const bool hasNote = !notes.isEmpty() && (notes.last().kind != "hold" || holds.isEmpty());
   lastNote_->setText(hasNote ? noteText(notes.last()) : QString());
   slotMap_->setWafers(shown.wafer_slots, shown.scraps);
+  slotMap_->hideEmptyRows(lot->wafers);
   // While the details load, the map keeps its place.
   slotMap_->setVisible(!snapshot.past && !state.recorded);
   slotMap_->setEnabled(!shown.wafer_slots.empty());

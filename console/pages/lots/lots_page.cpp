@@ -65,12 +65,12 @@ LotsPage::LotsPage(QWidget* parent)
   left_->setHandleWidth(kGap);
   tabs_ = new QTabWidget(left_);
   tabs_->setDocumentMode(true);
-  tabs_->setAccessibleName(tr("WIP, stations or completed lots"));
+  tabs_->setAccessibleName(tr("WIP, tools or completed lots"));
   table_ = new DataTable(&lots_, tr("WIP"), tabs_);
   overTable_ = new DataTable(&over_, tr("Completed lots"), tabs_);
   overTable_->setEmptyText(tr("No completed lots yet."));
   tabs_->addTab(table_, tr("WIP"));
-  tabs_->addTab(makeStations(), tr("Stations"));
+  tabs_->addTab(makeStations(), tr("Tools"));
   tabs_->addTab(overTable_, tr("Completed"));
   for (const DataTable* table : {table_, overTable_}) {
     connect(table, &DataTable::currentIdChanged, this, [this](const QString& lot) {
@@ -110,7 +110,7 @@ void LotsPage::placeStations() {
     stations_->show();
     if (!wasMoved(*left_)) left_->setSizes({1'000 * kTableShare, 1'000 * (100 - kTableShare)});
   } else {
-    tabs_->insertTab(1, stations_, tr("Stations"));
+    tabs_->insertTab(1, stations_, tr("Tools"));
     if (isUsed) tabs_->setCurrentWidget(stations_);
   }
   if (isUsed) stations_->currentWidget()->setFocus();

@@ -37,7 +37,7 @@ void WaferHistoryView::present(const Snapshot& snapshot, const Lot& lot, const L
   const bool isLive = !snapshot.past && !snapshot.state->recorded;
   entryTable_->setEmptyText(!isLive ? tr("The history needs the live plant. See the Route tab.")
                             : details.name().isEmpty() ? tr("Loading…")
-                                                       : tr("No steps or notes yet."));
+                                                       : tr("No ops or notes yet."));
   if (details == details_ && wafers == wafers_ && snapshot.zone == zone_) return;
   const bool isOtherLot = details.name() != details_.name();
   details_ = details;
@@ -60,7 +60,7 @@ void WaferHistoryView::showEntry() {
   const QString id = entryTable_->currentId();
   const int row = entries_.rowOf(id);
   QString text = row >= 0 ? entries_.cellAt(row, 1).text : QString();
-  if (row < 0 && !history_.history.empty()) text = tr("Select a step to see its values.");
+  if (row < 0 && !history_.history.empty()) text = tr("Select an op to see its values.");
   const scheduling::StepRow* step = stepOfRow(history_, id);
   if (step != nullptr && isAbridged(*step) && step->order != 0) {
     const scheduling::StepRow* const complete =

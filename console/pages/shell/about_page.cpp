@@ -18,7 +18,7 @@ AboutPage::AboutPage(QWidget* parent)
               {tr("Value"), QStringLiteral("value"), false, 60}}) {
   auto* words =
       new Label(tr("Cohort controls semiconductor plants on a virtual synchrony platform: all "
-                   "sites see the same views, messages and failures in the same order."),
+                   "hosts see the same views, messages and failures in the same order."),
                 this);
   words->setWordWrap(true);
   content()->addWidget(words);

@@ -24,11 +24,9 @@ QString keyOf(const QString& screen, const QString& kind, const QString& name) {
 /// that renamed tables keep their name from release 0.2, so that existing settings still apply.
 QString settingsName(const DataTable& table) {
   static constexpr std::pair<const char*, const char*> kReleasedNames[] = {
-      {"Activity of all groups", "What the groups did"},
       {"Alarm metrics", "Figures of the alarm system"},
       {"Completed lots", "Finished lots"},
       {"Cursor values and statistics", "Values at the cursors and between"},
-      {"Group activity", "What the group did"},
       {"Incident timeline", "Course of the incident"},
       {"Jobs of all groups", "What the groups compute"},
       {"Lot events", "News of the lot"},

@@ -11,6 +11,7 @@
 #include "console/pages/common/elided_label.h"
 #include "console/pages/common/label.h"
 #include "console/pages/history/history_page.h"
+#include "console/pages/history/runs_page.h"
 #include "console/pages/shell/key_sheet.h"
 #include "console/pages/shell/nav_rail.h"
 #include "console/pages/style/theme.h"
@@ -54,6 +55,8 @@ LogWindow::LogWindow(OpenLogs logs, Answer answer, Zone zone)
   row->addWidget(stack_, 1);
   box->addLayout(row, 1);
   setCentralWidget(frame);
+  if (!snapshot_.logs->ranking.isEmpty())
+    addScreen(QStringLiteral("runs"), new RunsPage(*snapshot_.logs, stack_), QStringLiteral("R"));
   addScreen(QStringLiteral("history"), history_, QStringLiteral("H"));
   addScreen(QStringLiteral("charts"), charts_, QStringLiteral("C"));
   connect(rail_, &NavRail::chosen, this, &LogWindow::goTo);
@@ -66,6 +69,7 @@ LogWindow::LogWindow(OpenLogs logs, Answer answer, Zone zone)
     for (const SensorInfo& sensor : sensors) history_->toggleKept(sensor.name);
   }
   showWholeLog();
+  goTo(screens_.first());
 }
 
 QWidget* LogWindow::makeBanner() {
@@ -92,7 +96,9 @@ QWidget* LogWindow::makeBanner() {
     addButton(tr("Warnings (%1)…").arg(count), [this, count] {
       showMessage(
           this, tr("Warnings"), snapshot_.logs->remarks.mid(0, kMaxRemarksShown).join(u'\n'),
-          count > kMaxRemarksShown ? tr("The terminal lists all %1.").arg(count) : QString(), true);
+          count > kMaxRemarksShown ? tr("cohort history compare --file lists all %1.").arg(count)
+                                   : QString(),
+          true);
     });
   }
   addButton(tr("Whole log"), [this] { showWholeLog(); });
@@ -102,7 +108,8 @@ QWidget* LogWindow::makeBanner() {
 template <typename Screen>
 void LogWindow::addScreen(const QString& id, Screen* page, const QString& key) {
   stack_->addWidget(page);
-  rail_->addScreen(id, page->title(), QStringLiteral("g %1").arg(key.toLower()), false);
+  rail_->addScreen(id, page->title(), QStringLiteral("g %1").arg(key.toLower()));
+  screens_ += id;
   // A screen expects the reply after it has finished asking, as from a plant.
   connect(page, &Screen::asked, this, [this, page](const HistoryQuestion& question) {
     QTimer::singleShot(0, page, [this, page, question] { page->take(answer_(question)); });
@@ -145,7 +152,7 @@ Page* LogWindow::currentPage() const {
 }
 
 void LogWindow::goTo(const QString& screen) {
-  stack_->setCurrentIndex(screen == u"charts" ? 1 : 0);
+  stack_->setCurrentIndex(int(screens_.indexOf(screen)));
   rail_->setCurrent(screen);
   setWindowTitle(
       tr("%1 – %2 – Cohort (NO PLANT)").arg(currentPage()->title(), logsName(*snapshot_.logs)));

@@ -1,4 +1,4 @@
-/// The window of `cohort-console FILE...`. Without a plant, it has only History and Charts.
+/// The window of `cohort-console FILE...`. Without a plant, it has Runs, History and Charts.
 #pragma once
 
 #include <QMainWindow>
@@ -24,7 +24,9 @@ class LogWindow : public QMainWindow {
 
   LogWindow(OpenLogs logs, Answer answer, Zone zone);
 
-  /// Shows the screen "history" or "charts".
+  /// Returns "runs" if the logs have any, then "history" and "charts".
+  const QStringList& screens() const { return screens_; }
+  /// Requires: `screen` is one of screens().
   void goTo(const QString& screen);
   Page* currentPage() const;
 
@@ -39,6 +41,7 @@ class LogWindow : public QMainWindow {
   Answer answer_;
   Snapshot snapshot_;
   Bindings bindings_;
+  QStringList screens_;
   NavRail* rail_;
   QStackedWidget* stack_;
   HistoryPage* history_;

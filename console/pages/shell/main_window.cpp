@@ -4,10 +4,12 @@
 #include <unistd.h>
 
 #include <QApplication>
+#include <QMenu>
 #include <QStackedWidget>
 #include <QVBoxLayout>
 
 #include "console/models/feed/window_source.h"
+#include "console/models/shell/palette.h"
 #include "console/pages/charts/charts_page.h"
 #include "console/pages/commands/audit_page.h"
 #include "console/pages/commands/batch_dialog.h"
@@ -17,6 +19,7 @@
 #include "console/pages/commands/recall_dialog.h"
 #include "console/pages/common/click_guard.h"
 #include "console/pages/common/data_table.h"
+#include "console/pages/common/label.h"
 #include "console/pages/equipment/equipment_page.h"
 #include "console/pages/history/history_page.h"
 #include "console/pages/hosts/groups_page.h"
@@ -26,6 +29,7 @@
 #include "console/pages/lots/lots_page.h"
 #include "console/pages/news/news_page.h"
 #include "console/pages/operate/operate_page.h"
+#include "console/pages/setup/setup_dialog.h"
 #include "console/pages/shell/about_page.h"
 #include "console/pages/shell/alarm_sound.h"
 #include "console/pages/shell/area_picker.h"
@@ -48,6 +52,7 @@ namespace cohort::console {
 namespace {
 
 constexpr int kNarrowBelow = 1440;
+constexpr int kMinAlarmWidth = 420;
 /// A screen of 1920x1080 at scale 2, less the frame that the desktop draws.
 constexpr QSize kLeastSize(900, 480);
 /// A console without input for so long may be unattended.
@@ -89,13 +94,14 @@ MainWindow::MainWindow(std::shared_ptr<PlantFeed> feed, PlantSource* source,
       rail_(new NavRail(this)),
       time_(new TimelineController(source, this)),
       pastFrame_(new PastFrame(stack_)),
-      strips_{new AlarmStrip(this), new StateBanner(this), new CommandStrip(this),
-              new StatusStrip(this), new AreaPicker(this)},
+      strips_{new AlarmStrip(this), new StateBanner(this), new CommandStrip(this), nullptr,
+              new AreaPicker(this)},
       jumps_(new Navigator(this, source)),
       sound_(new AlarmSound(this)) {
   setMinimumSize(kLeastSize);
   makeFrame();
   makePages(preferences);
+  makeSetupMenu();
   makeBindings();
   connect(feed_.get(), &PlantFeed::folded, this, [this](const QList<PlantEvent>& events) {
     emit folded(events);
@@ -120,13 +126,15 @@ void MainWindow::makeFrame() {
   auto* box = new QVBoxLayout(frame);
   box->setContentsMargins(0, 0, 0, 0);
   box->setSpacing(0);
-  box->addWidget(strips_.alarms);
+  strips_.status = new StatusStrip(strips_.command, this);
+  strips_.status->setTimelineWanted(source_->player() != nullptr);  // It controls the playback.
   auto* line = new QHBoxLayout;  // of a fixed height: what it says never moves a screen
   line->setSpacing(0);
-  strips_.state->setFixedHeight(strips_.command->maximumHeight());
+  strips_.state->setFixedHeight(strips_.alarms->maximumHeight());
+  strips_.alarms->setMinimumWidth(kMinAlarmWidth);
   line->addWidget(strips_.area);
-  line->addWidget(strips_.state);  // without fixed shares, so that each gets what its text needs
-  line->addWidget(strips_.command);
+  line->addWidget(strips_.state);
+  line->addWidget(strips_.alarms, 1);
   box->addLayout(line);
   auto* row = new QHBoxLayout;
   row->setSpacing(0);
@@ -148,21 +156,22 @@ void MainWindow::makeFrame() {
           [this] { goTo(QStringLiteral("incidents")); });
   connect(strips_.command, &CommandStrip::repeatWanted, this, &MainWindow::confirm);
   connect(strips_.status, &StatusStrip::personClicked, this, &MainWindow::showPerson);
+  connect(strips_.status, &StatusStrip::timelineToggled, this, &MainWindow::refresh);
   connect(strips_.area, &AreaPicker::chosen, this, [this](const QString& area) {
     preferences_->setArea(area);
     page(currentScreen())->returnFocus();
   });
 }
 
+template <typename Asking>
+Asking* MainWindow::makeAskingPage() {
+  auto* const page = new Asking(stack_);
+  connect(page, &Asking::asked, source_, &PlantSource::ask);
+  connect(source_, &PlantSource::answered, page, &Asking::take);
+  return page;
+}
+
 void MainWindow::makePages(Preferences* preferences) {
-  auto* overview = new OverviewPage(stack_);
-  connect(overview, &OverviewPage::asked, source_, &PlantSource::ask);
-  connect(source_, &PlantSource::answered, overview, &OverviewPage::take);
-  addPage(QStringLiteral("overview"), overview, QStringLiteral("O"), false);
-  auto* equipment = new EquipmentPage(stack_);
-  connect(equipment, &EquipmentPage::asked, source_, &PlantSource::ask);
-  connect(source_, &PlantSource::answered, equipment, &EquipmentPage::take);
-  addPage(QStringLiteral("equipment"), equipment, QStringLiteral("E"), false);
   auto* operate = new OperatePage(userName(PlantState()), stack_);
   connect(operate, &OperatePage::asked, source_, &PlantSource::ask);
   connect(operate, &OperatePage::submitted, source_, &PlantSource::submit);
@@ -173,43 +182,64 @@ void MainWindow::makePages(Preferences* preferences) {
     operate->take(answer);
     guard_->setPlantUpdating(false);
   });
-  addPage(QStringLiteral("operate"), operate, QStringLiteral("P"), false);
-  auto* incidents = new IncidentsPage(stack_);
-  connect(incidents, &IncidentsPage::asked, source_, &PlantSource::ask);
-  connect(source_, &PlantSource::answered, incidents, &IncidentsPage::take);
-  addPage(QStringLiteral("incidents"), incidents, QStringLiteral("I"), false);
-  addPage(QStringLiteral("groups"), new GroupsPage(stack_), QStringLiteral("G"), false);
-  addPage(QStringLiteral("news"), new NewsPage(stack_), QStringLiteral("N"), false);
-  auto* lots = new LotsPage(stack_);
-  connect(lots, &LotsPage::asked, source_, &PlantSource::ask);
-  connect(source_, &PlantSource::answered, lots, &LotsPage::take);
-  addPage(QStringLiteral("lots"), lots, QStringLiteral("L"), false);
-  auto* history = new HistoryPage(stack_);
-  connect(history, &HistoryPage::asked, source_, &PlantSource::ask);
-  connect(source_, &PlantSource::answered, history, &HistoryPage::take);
-  addPage(QStringLiteral("history"), history, QStringLiteral("H"), false);
-  auto* charts = new ChartsPage(stack_);
-  connect(charts, &ChartsPage::asked, source_, &PlantSource::ask);
-  connect(source_, &PlantSource::answered, charts, &ChartsPage::take);
-  addPage(QStringLiteral("charts"), charts, QStringLiteral("C"), false);
-  addPage(QStringLiteral("hosts"), new HostsPage(stack_), QStringLiteral("D"), false);
-  auto* audit = new AuditPage(stack_);
-  connect(audit, &AuditPage::asked, source_, &PlantSource::ask);
-  connect(source_, &PlantSource::answered, audit, &AuditPage::take);
-  addPage(QStringLiteral("audit"), audit, QStringLiteral("U"), false);
-  auto* shift = new ShiftPage(stack_);
-  connect(shift, &ShiftPage::asked, source_, &PlantSource::ask);
-  connect(source_, &PlantSource::answered, shift, &ShiftPage::take);
-  addPage(QStringLiteral("shift"), shift, QStringLiteral("F"), false);
-  addPage(QStringLiteral("settings"), new SettingsPage(preferences, sound_, stack_),
-          QStringLiteral("S"), true);
-  addPage(QStringLiteral("about"), new AboutPage(stack_), QStringLiteral("V"), true);
+  addScreen({{"overview", makeAskingPage<OverviewPage>(), "O"},
+             {"shift", makeAskingPage<ShiftPage>(), "F"}});
+  addScreen({{"operate", operate, "P"}});
+  addScreen({{"lots", makeAskingPage<LotsPage>(), "L"}});
+  addScreen({{"equipment", makeAskingPage<EquipmentPage>(), "E"}});
+  addScreen({{"history", makeAskingPage<HistoryPage>(), "H"},
+             {"charts", makeAskingPage<ChartsPage>(), "C"}});
+  addScreen({{"incidents", makeAskingPage<IncidentsPage>(), "I"}});
+  addScreen({{"groups", new GroupsPage(stack_), "G"}, {"hosts", new HostsPage(stack_), "D"}});
+  addScreen({{"news", new NewsPage(stack_), "N"}, {"audit", makeAskingPage<AuditPage>(), "U"}});
+  addScreen({{"settings", new SettingsPage(preferences, sound_, stack_), "S"},
+             {"about", new AboutPage(stack_), "V"}},
+            false);
 }
 
-void MainWindow::addPage(const QString& id, Page* page, const QString& key, bool low) {
-  screens_.append({id, page, key});
+void MainWindow::addScreen(const QList<PageSpec>& pages, bool isInRail) {
+  const QString first = QLatin1String(pages.first().id);
+  QList<std::pair<QString, QString>> tabs;
+  for (const PageSpec& spec : pages) tabs.append({QLatin1String(spec.id), spec.page->title()});
+  for (const PageSpec& spec : pages) {
+    screens_.append({QLatin1String(spec.id), spec.page, QLatin1String(spec.key), first});
+    if (pages.size() > 1) spec.page->setTabs(tabs);
+    addPage(spec.page);
+  }
+  const QString keys = QStringLiteral("g %1").arg(QLatin1String(pages.first().key)).toLower();
+  if (isInRail) rail_->addScreen(first, pages.first().page->title(), keys);
+}
+
+void MainWindow::makeSetupMenu() {
+  QMenu* const menu = rail_->addMenu(QStringLiteral("setup"), tr("Set-up"));
+  for (const SetupTask& task : setupTasks({}, {})) {
+    menu->addAction(tr("%1…").arg(task.title), this, [this, id = task.id] { openSetup(id); });
+  }
+  menu->addSeparator();
+  for (const QString& id : {QStringLiteral("settings"), QStringLiteral("about")}) {
+    menu->addAction(page(id)->title(), this, [this, id] { goTo(id); });
+  }
+}
+
+void MainWindow::openSetup(const QString& id) {
+  const PersonInfo& person = snapshot_.state->person;
+  const QString lot = page(QStringLiteral("lots"))->selectedId();
+  for (const SetupTask& task : setupTasks(first_->plantFile_, lot)) {
+    if (task.id != id) continue;
+    // The commands use the host's session, which outlives the lock of an unattended console.
+    const QString refusal = first_->plantFile_.isEmpty() ? tr("Set-up needs a live plant.")
+                            : person.hasUsers && person.user.isEmpty()
+                                ? tr("Log in first (Ctrl+L).")
+                                : QString();
+    if (!refusal.isEmpty()) return showMessage(this, task.title, refusal, {}, false);
+    auto* const dialog = new SetupDialog(task, this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->open();
+  }
+}
+
+void MainWindow::addPage(Page* page) {
   stack_->addWidget(page);
-  rail_->addScreen(id, page->title(), QStringLiteral("g %1").arg(key.toLower()), low);
   connect(page, &Page::commandWanted, this, &MainWindow::confirm);
   connect(page, &Page::commandGiven, this, [this](const CommandDraft& draft) { give(draft, {}); });
   connect(page, &Page::batchWanted, this, [this](const CommandBatch& batch) {
@@ -241,10 +271,11 @@ Page* MainWindow::page(const QString& screen) const {
 }
 
 void MainWindow::goTo(const QString& screen, const QString& id) {
+  if (screen.startsWith(kSetupPrefix)) return openSetup(screen.mid(kSetupPrefix.size()));
   Page* next = page(screen);
   if (next == nullptr) return;
   stack_->setCurrentWidget(next);
-  rail_->setCurrent(presentName(screen));
+  rail_->setCurrent(screens_.at(stack_->currentIndex()).railId);
   isAreaLifted_ = false;
   refresh();
   if (id.isEmpty()) return next->focusMain();
@@ -293,9 +324,7 @@ void MainWindow::refresh() {
   const Snapshot live = snapshot_;
   time_->present(snapshot_);
   pastFrame_->setVisible(snapshot_.past.has_value());
-  // On Operate, the timeline would be an easy miss for the buttons just above it.
-  time_->bar()->setVisible(currentScreen() != u"operate" || snapshot_.past ||
-                           snapshot_.state->recorded);
+  time_->bar()->setVisible(strips_.status->isTimelineWanted() || time_->isInUse());
   const PlantState& state = *snapshot_.state;
   const QString name = state.plant.name.isEmpty() ? tr("no plant data") : state.plant.name;
   setWindowTitle(
@@ -304,8 +333,6 @@ void MainWindow::refresh() {
   strips_.alarms->present(live, snapshot_.past.has_value());
   strips_.state->present(snapshot_);
   strips_.command->present(live);
-  // The banner of a past state needs the whole line, and shares it only with a command result.
-  strips_.command->setVisible(!snapshot_.past || strips_.command->showsCommand());
   strips_.status->present(snapshot_, source_->lagMs());
   rail_->present(snapshot_);
   applyAreaFilter();

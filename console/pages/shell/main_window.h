@@ -43,10 +43,15 @@ class MainWindow : public QMainWindow {
   void apply(const QList<PlantEvent>& events) { feed_->apply(events); }
   /// Draws again by the clock: ages, staleness.
   void tick();
+  /// Shows a page, or opens the set-up task whose ID follows kSetupPrefix.
   void goTo(const QString& screen, const QString& id = {});
+  /// Enables the set-up tasks, which run commands on this plant file.
+  void setPlantFile(const QString& path) { plantFile_ = path; }
+  bool hasPlantFile() const { return !first_->plantFile_.isEmpty(); }
   /// The moment that all screens show.
   TimelineController* time() const { return time_; }
 
+  /// Returns the IDs of all pages, including those that share a screen.
   QStringList screens() const;
   QString currentScreen() const;
   Page* page(const QString& screen) const;
@@ -80,7 +85,18 @@ class MainWindow : public QMainWindow {
   void makeBindings();
   void bindScreens();
   void bindActs();
-  void addPage(const QString& id, Page* page, const QString& key, bool low);
+  struct PageSpec {
+    const char* id;
+    Page* page;
+    const char* key;  ///< The shortcut's key after "g".
+  };
+  template <typename Asking>
+  Asking* makeAskingPage();
+  /// Adds a screen that has one tab for each page, and is named after the first.
+  void addScreen(const QList<PageSpec>& pages, bool isInRail = true);
+  void addPage(Page* page);
+  void makeSetupMenu();
+  void openSetup(const QString& id);
   void refresh();
   void applyAreaFilter();
   void soundAlarms();
@@ -99,6 +115,7 @@ class MainWindow : public QMainWindow {
     QString id;
     Page* page;
     QString key;
+    QString railId;  ///< ID of the first page of the same screen.
   };
 
   /// What stands above and below the screens.
@@ -114,6 +131,7 @@ class MainWindow : public QMainWindow {
   PlantSource* source_;
   Preferences* preferences_;
   Clock clock_;
+  QString plantFile_;
   ClickGuard* guard_;
   MainWindow* first_ = this;  ///< lives as long as the program
   quint64 windowsOpened_ = 0;

@@ -5,6 +5,7 @@
 #include "console/pages/shell/key_sheet.h"
 #include "console/pages/shell/main_window.h"
 #include "console/pages/shell/navigator.h"
+#include "console/pages/shell/status_strip.h"
 #include "console/pages/timeline/time_bar.h"
 #include "console/pages/timeline/timeline_controller.h"
 
@@ -55,6 +56,7 @@ void MainWindow::bindActs() {
   bind(":", tr("Go to a time (on History, scrolls the chart)"), [this] {
     if (auto* history = qobject_cast<HistoryPage*>(page(currentScreen())))
       return history->editMoment();
+    strips_.status->setTimelineWanted(true);
     time_->bar()->focusField();
   });
   bind("F6", tr("Next pane"), [this] { page(currentScreen())->focusNextPane(); });

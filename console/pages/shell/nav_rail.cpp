@@ -1,6 +1,7 @@
 #include "console/pages/shell/nav_rail.h"
 
 #include <QButtonGroup>
+#include <QMenu>
 #include <QStyleOptionToolButton>
 #include <QStylePainter>
 #include <QToolButton>
@@ -19,7 +20,8 @@ namespace cohort::console {
 namespace {
 
 constexpr int kWide = 140;
-constexpr int kNarrow = 44;
+constexpr int kNarrow = 80;
+constexpr int kNarrowButton = 46;
 constexpr int kButton = 36;
 constexpr int kIcon = 20;
 constexpr int kIconGap = 4;  ///< as Qt has it between icon and text
@@ -32,7 +34,14 @@ class RailButton : public QToolButton {
  public:
   using QToolButton::QToolButton;
 
-  QSize sizeHint() const override { return {QToolButton::sizeHint().width(), kButton}; }
+  QSize sizeHint() const override {
+    return {QToolButton::sizeHint().width(), isNarrow() ? kNarrowButton : kButton};
+  }
+  bool isNarrow() const { return toolButtonStyle() == Qt::ToolButtonTextUnderIcon; }
+  void setBadge(int count) {
+    badge_ = count;
+    update();
+  }
 
   void setNote(const QString& note) {
     if (note == note_) return;
@@ -43,9 +52,13 @@ class RailButton : public QToolButton {
 
  protected:
   void paintEvent(QPaintEvent* event) override {
-    if (note_.isEmpty() || height() < 2 * fontMetrics().height() ||
-        toolButtonStyle() == Qt::ToolButtonIconOnly) {
+    if (note_.isEmpty() || height() < 2 * fontMetrics().height() || isNarrow()) {
       QToolButton::paintEvent(event);
+      if (!isNarrow() || badge_ == 0) return;
+      QPainter painter(this);
+      painter.setFont(strongFont());
+      painter.drawText(rect().adjusted((width() + kIcon) / 2 + 2, 4, 0, 0),
+                       QString::number(badge_));
       return;
     }
     QStyleOptionToolButton option;
@@ -66,6 +79,7 @@ class RailButton : public QToolButton {
 
  private:
   QString note_;
+  int badge_ = 0;
 };
 
 NavRail::NavRail(QWidget* parent)
@@ -85,25 +99,38 @@ NavRail::NavRail(QWidget* parent)
   setFixedWidth(kWide);
 }
 
-void NavRail::addScreen(const QString& id, const QString& title, const QString& keys, bool low) {
-  auto* button = new RailButton(this);
+void NavRail::addScreen(const QString& id, const QString& title, const QString& keys) {
+  RailButton* const button = addButton(id, title, keys, top_);
   button->setCheckable(true);
+  group_->addButton(button);
+  connect(button, &QToolButton::clicked, this, [this, id] { emit chosen(id); });
+}
+
+QMenu* NavRail::addMenu(const QString& id, const QString& title) {
+  RailButton* const button = addButton(id, title, {}, bottom_);
+  button->setMenu(new QMenu(button));
+  button->setPopupMode(QToolButton::InstantPopup);
+  return button->menu();
+}
+
+RailButton* NavRail::addButton(const QString& id, const QString& title, const QString& keys,
+                               QVBoxLayout* box) {
+  auto* button = new RailButton(this);
   button->setAutoRaise(true);
   button->setIconSize(QSize(kIcon, kIcon));
   button->setMinimumHeight(kIcon + 2);  // The buttons shrink to fit a low window.
   button->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Maximum);
-  group_->addButton(button);
-  (low ? bottom_ : top_)->addWidget(button);
-  connect(button, &QToolButton::clicked, this, [this, id] { emit chosen(id); });
+  box->addWidget(button);
   entries_.append({id, title, keys, 0, button});
   refreshIcons();
   updateTexts();
+  return button;
 }
 
 void NavRail::setCurrent(const QString& id) {
-  for (const Entry& entry : entries_) {
-    if (entry.id == id) entry.button->setChecked(true);
-  }
+  group_->setExclusive(false);  // No screen is current while the settings are shown.
+  for (const Entry& entry : entries_) entry.button->setChecked(entry.id == id);
+  group_->setExclusive(true);
 }
 
 void NavRail::setBadge(const QString& id, int count) {
@@ -125,8 +152,7 @@ void NavRail::present(const Snapshot& snapshot) {
   const QHash<QString, QString> notes =
       screenNotes(*snapshot.state, snapshot.incidents, snapshot.zone);
   for (const Entry& entry : std::as_const(entries_)) {
-    const bool isUnknown =
-        isStale(snapshot.shell) && (entry.id == u"groups" || entry.id == u"hosts");
+    const bool isUnknown = isStale(snapshot.shell) && entry.id == u"groups";
     entry.button->setNote(isUnknown ? tr("unknown") : notes.value(entry.id));
   }
 }
@@ -146,9 +172,10 @@ void NavRail::refreshIcons() {
 void NavRail::updateTexts() {
   for (const Entry& entry : entries_) {
     const QString count = entry.badge > 0 ? tr(" (%1)").arg(entry.badge) : QString();
-    entry.button->setToolButtonStyle(narrow_ ? Qt::ToolButtonIconOnly
+    entry.button->setToolButtonStyle(narrow_ ? Qt::ToolButtonTextUnderIcon
                                              : Qt::ToolButtonTextBesideIcon);
-    entry.button->setText(entry.title + count);
+    entry.button->setText(narrow_ ? entry.title : entry.title + count);
+    entry.button->setBadge(entry.badge);
     entry.button->setAccessibleName(entry.title + count);
     setTip(entry.button, entry.keys.isEmpty()
                              ? entry.title + count

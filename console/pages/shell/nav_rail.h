@@ -1,10 +1,10 @@
-/// The screens, always at the same place, each with how things stand there; icons alone if the
-/// window is narrow.
+/// The navigation rail: the screens by name, in a wide window also with their status.
 #pragma once
 
 #include <QWidget>
 
 class QButtonGroup;
+class QMenu;
 class QVBoxLayout;
 
 namespace cohort::console {
@@ -17,8 +17,10 @@ class NavRail : public QWidget {
 
  public:
   explicit NavRail(QWidget* parent = nullptr);
-  /// `keys` is what is shown of its shortcut; `low` entries stand at the bottom.
-  void addScreen(const QString& id, const QString& title, const QString& keys, bool low);
+  /// `keys` is the shortcut, as the tooltip shows it.
+  void addScreen(const QString& id, const QString& title, const QString& keys);
+  /// Adds a button at the bottom, and returns its empty menu.
+  QMenu* addMenu(const QString& id, const QString& title);
   void setCurrent(const QString& id);
   void present(const Snapshot& snapshot);
   void setNarrow(bool narrow);
@@ -29,6 +31,8 @@ class NavRail : public QWidget {
   void chosen(const QString& id);
 
  private:
+  RailButton* addButton(const QString& id, const QString& title, const QString& keys,
+                        QVBoxLayout* box);
   void updateTexts();
   /// The count beside a screen's name; 0: none.
   void setBadge(const QString& id, int count);

@@ -4,6 +4,7 @@
 #include <QClipboard>
 
 #include "console/pages/incidents/evidence_exporter.h"
+#include "console/pages/setup/setup_tasks.h"
 #include "console/pages/shell/main_window.h"
 #include "console/pages/shell/palette_dialog.h"
 #include "console/pages/timeline/timeline_controller.h"
@@ -50,6 +51,10 @@ PaletteContext Navigator::context() const {
   for (const QString& id : window_->screens()) {
     const QString title = window_->page(id)->title();
     view.screens.append({id, title, keysFor(window_->bindings(), title)});
+  }
+  if (!window_->hasPlantFile()) return view;
+  for (const SetupTask& task : setupTasks({}, {})) {
+    view.screens.append({kSetupPrefix + task.id, task.title, {}});
   }
   return view;
 }

@@ -33,8 +33,8 @@ PaletteDialog::PaletteDialog(std::function<PaletteContext()> context, QWidget* p
   auto* box = new QVBoxLayout(this);
   box->setContentsMargins(kGap, kGap, kGap, kGap);
   box->setSpacing(kGap);
-  box_->setPlaceholderText(tr(
-      "Search for a lot, station, host, service, sensor, alarm, command, screen or time (3:10)"));
+  box_->setPlaceholderText(
+      tr("Search for a lot, tool, host, service, sensor, alarm, command, screen or time (3:10)"));
   box_->setAccessibleName(tr("Command palette"));
   box_->setFixedHeight(kButtonHeight + 4);
   box_->installEventFilter(this);

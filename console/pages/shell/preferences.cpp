@@ -90,6 +90,18 @@ void Preferences::usePlantZone(const QString& name) {
   tzset();
 }
 
+QStringList Preferences::recentPlants() const {
+  return stored_ ? settings().value(QStringLiteral("recent_plants")).toStringList() : QStringList();
+}
+
+void Preferences::addRecentPlant(const QString& path) {
+  constexpr qsizetype kMaxRecentPlants = 10;
+  QStringList paths = recentPlants();
+  paths.removeAll(path);
+  paths.prepend(path);
+  if (stored_) settings().setValue(QStringLiteral("recent_plants"), paths.mid(0, kMaxRecentPlants));
+}
+
 void Preferences::setLayout(const QString& key, const QString& value) {
   if (layout_.value(key) == value || value.size() > kLongest) return;
   QSettings file = settings();

@@ -33,6 +33,10 @@ class Preferences : public QObject {
   /// Returns the name passed to usePlantZone(), if any.
   const QString& plantZone() const { return plantZone_; }
 
+  /// Returns the plant files that were opened last, newest first.
+  QStringList recentPlants() const;
+  void addRecentPlant(const QString& path);
+
   /// How windows were arranged, by key; empty: not by hand.
   QString layout(const QString& key) const { return layout_.value(key); }
   void setLayout(const QString& key, const QString& value);

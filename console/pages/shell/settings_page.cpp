@@ -21,7 +21,7 @@ SettingsPage::SettingsPage(Preferences* preferences, AlarmSound* sound, QWidget*
   const QString& plantZone = preferences_->plantZone();
   zones_ = addChoice(
       row, tr("Time zone"),
-      {tr("UTC (the same at all sites)"),
+      {tr("UTC (the same on all hosts)"),
        plantZone.isEmpty() ? tr("Local time") : tr("Plant time zone (%1)").arg(plantZone)});
   sounds_ =
       addChoice(row, tr("Alarm sound"), {tr("Off"), tr("Priority 1"), tr("Priorities 1 and 2")});

@@ -57,7 +57,8 @@ void StateBanner::present(const Snapshot& snapshot) {
       break;
     case ShellState::kOffline:
       text = state.siteView == 0
-                 ? tr("NOT CONNECTED: waiting for the site's daemon. %1").arg(state.linkReason)
+                 ? tr("NOT CONNECTED: the plant is stopped, starting or unreachable. %1")
+                       .arg(state.linkReason)
                  : tr("NOT CONNECTED since %1. Commands are disabled. %2")
                        .arg(since(state.linkChangedMs), state.linkReason);
       break;

@@ -1,5 +1,5 @@
-/// Says in the line below the alarm strip that the plant is not heard or does not serve. The line
-/// is always there, so that the screens below hold still.
+/// Says, beside the alarm strip, that the data is not live. It shares that bar, so that the screens
+/// below do not move.
 #pragma once
 
 #include <QWidget>

@@ -3,11 +3,13 @@
 #include <QHBoxLayout>
 #include <QPainter>
 #include <QPushButton>
+#include <QStackedWidget>
 #include <algorithm>
 
 #include "console/models/common/time_text.h"
 #include "console/models/shell/clock_text.h"
 #include "console/models/shell/person_text.h"
+#include "console/pages/commands/command_strip.h"
 #include "console/pages/common/elided_label.h"
 #include "console/pages/common/label.h"
 #include "console/pages/style/marks.h"
@@ -17,38 +19,60 @@ namespace cohort::console {
 
 namespace {
 
-constexpr int kStatusHeight = 24;
 constexpr int kStatusEdge = 12;
-constexpr int kPersonWidth = 170;
+constexpr int kPersonWidth = 150;
 constexpr int kThroughShown = 64;  ///< letters
 constexpr qint64 kCertificateWarningMs = qint64{30} * 24 * 3600 * 1000;
 
 }  // namespace
 
-StatusStrip::StatusStrip(QWidget* parent)
+StatusStrip::StatusStrip(CommandStrip* notice, QWidget* parent)
     : QWidget(parent),
       state_(new Label(this)),
+      middle_(new QStackedWidget(this)),
+      notice_(notice),
       clock_(new ElidedLabel(this)),
       hosts_(new Label(this)),
-      person_(new QPushButton(this)),
-      help_(new Label(tr("?  keys"), this)) {
-  setFixedHeight(kStatusHeight);
+      timeline_(new QPushButton(tr("Timeline"), this)),
+      person_(new QPushButton(this)) {
+  setFixedHeight(CommandStrip::kHeight);
   setAccessibleName(tr("Status"));
   auto* row = new QHBoxLayout(this);
   row->setContentsMargins(kStatusEdge + kGap, 0, kGap, 0);
-  row->setSpacing(2 * kGap);
+  row->setSpacing(kGap);
   state_->setFont(strongFont());
   row->addWidget(state_);
+  auto* const usual = new QWidget(middle_);
+  auto* const usualRow = new QHBoxLayout(usual);
+  usualRow->setContentsMargins(kGap, 0, kGap, 0);
   clock_->setFont(numberFont());
-  row->addWidget(clock_, 1);
-  row->addWidget(hosts_);
+  usualRow->addWidget(clock_, 1);
+  usualRow->addWidget(hosts_);
+  middle_->addWidget(usual);
+  middle_->addWidget(notice_);
+  middle_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+  row->addWidget(middle_, 1);
+  timeline_->setCheckable(true);
+  setTip(timeline_, tr("Shows the timeline, on which you can go back to any past time."));
+  connect(timeline_, &QPushButton::toggled, this, &StatusStrip::timelineToggled);
   person_->setFlat(true);
-  person_->setAutoDefault(false);
-  person_->setFocusPolicy(Qt::TabFocus);
-  person_->setFixedSize(kPersonWidth, kStatusHeight - 2);
+  person_->setFixedWidth(kPersonWidth);
   connect(person_, &QPushButton::clicked, this, &StatusStrip::personClicked);
-  row->addWidget(person_);
-  row->addWidget(help_);
+  for (QPushButton* const button : {timeline_, person_}) {
+    button->setAutoDefault(false);
+    button->setFocusPolicy(Qt::TabFocus);
+    button->setFixedHeight(kButtonHeight - 2);
+    row->addWidget(button);
+  }
+  row->addWidget(new Label(tr("?  keys"), this));
+}
+
+bool StatusStrip::isTimelineWanted() const {
+  return timeline_->isChecked();
+}
+
+void StatusStrip::setTimelineWanted(bool isWanted) {
+  timeline_->setChecked(isWanted);
 }
 
 QString StatusStrip::stateText() const {
@@ -67,6 +91,7 @@ void StatusStrip::present(const Snapshot& snapshot, qint64 lagMs) {
     word = tr("%1, last data %2 ago").arg(word, ageText(snapshot.nowMs - state.heardMs));
   }
   state_->setText(word);
+  middle_->setCurrentIndex(notice_->hasNotice() ? 1 : 0);
   clock_->setText(clockLine(state, snapshot.nowMs, snapshot.zone));
   const auto present = std::count_if(state.sites.cbegin(), state.sites.cend(),
                                      [](const SiteState& site) { return site.inView; });

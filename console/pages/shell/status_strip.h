@@ -1,4 +1,4 @@
-/// The bottom line: how true the window is, the time, the hosts, the user.
+/// The status bar: connection, time, hosts and user. A notice replaces the time and the hosts.
 #pragma once
 
 #include <QWidget>
@@ -6,23 +6,30 @@
 #include "console/pages/common/page.h"
 
 class QPushButton;
+class QStackedWidget;
 
 namespace cohort::console {
 
+class CommandStrip;
 class ElidedLabel;
 
 class StatusStrip : public QWidget {
   Q_OBJECT
 
  public:
-  explicit StatusStrip(QWidget* parent = nullptr);
+  /// Takes ownership of `notice`.
+  StatusStrip(CommandStrip* notice, QWidget* parent);
+
+  bool isTimelineWanted() const;
+  void setTimelineWanted(bool isWanted);
   void present(const Snapshot& snapshot, qint64 lagMs);
   QString stateText() const;
-  /// "04:51:05 UTC ± 1 ms · plant day 3 05:09 · SIMULATED x120"
+  /// "04:51:05 UTC · plant day 3 05:09 · SIMULATED x120"
   QString clockText() const;
 
  signals:
   void personClicked();
+  void timelineToggled();
 
  protected:
   void paintEvent(QPaintEvent* event) override;
@@ -30,10 +37,12 @@ class StatusStrip : public QWidget {
  private:
   ShellState shell_ = ShellState::kOffline;
   Label* state_;
+  QStackedWidget* middle_;
+  CommandStrip* notice_;
   ElidedLabel* clock_;
   Label* hosts_;
+  QPushButton* timeline_;
   QPushButton* person_;
-  Label* help_;
 };
 
 }  // namespace cohort::console

@@ -10,6 +10,7 @@
 #include "console/models/common/translate.h"
 #include "console/models/groups/services_text.h"
 #include "console/models/incidents/attention_rows.h"
+#include "console/models/lots/wip_by_op.h"
 #include "console/models/news/news_text.h"
 #include "console/models/operations/approval_text.h"
 #include "console/models/stations/station_text.h"
@@ -52,13 +53,17 @@ QString calmText(const Snapshot& snapshot) {
 OverviewPage::OverviewPage(QWidget* parent)
     : StationPage(tr("Overview"), kFirstStationQueryId, parent),
       stations_(stationColumns()),
+      ops_(wipByOpColumns()),
       attention_(attentionColumns()),
       news_(latestColumns()) {
   figures_ = new KeyFigures(this);
   content()->addWidget(figures_);
   auto* columns = new QHBoxLayout;
   columns->setSpacing(kGap);
-  columns->addWidget(makeMap(), 1);
+  main_ = new QStackedWidget(this);
+  main_->addWidget(makeMap());
+  main_->addWidget(makeOps());
+  columns->addWidget(main_, 1);
   columns->addWidget(makeRight());
   content()->addLayout(columns, 1);
   content()->addLayout(makeFoot());
@@ -78,6 +83,48 @@ QWidget* OverviewPage::makeMap() {
     if (!selectedId().isEmpty() && !station.isEmpty()) openStation(station);
   });
   return plant_;
+}
+
+QWidget* OverviewPage::makeOps() {
+  opTable_ = new DataTable(&ops_, tr("Lots by op"), this);
+  opTable_->setSelectionMode(QAbstractItemView::SingleSelection);
+  opTable_->setEmptyText(tr("No ops in this area."));
+  connect(opTable_, &DataTable::openRequested, this, [this](const QString& id) {
+    const QString lot = firstLotOf(ops_.itemAt(ops_.rowOf(id)));
+    if (!lot.isEmpty()) emit goTo(QStringLiteral("lots"), lot);
+  });
+  start_ = addCommandButton(headerSlot(), tr("Start lots…"), CommandAction::kReleaseLots);
+  connect(start_, &QPushButton::clicked, this,
+          [this] { emit commandWanted(draftOf(CommandAction::kReleaseLots, {})); });
+  mapButton_ = new QPushButton(tr("Tool map"), this);
+  mapButton_->setCheckable(true);
+  mapButton_->setAutoDefault(false);
+  mapButton_->setFixedHeight(kButtonHeight);
+  headerSlot()->addWidget(mapButton_);
+  connect(mapButton_, &QPushButton::toggled, this, &OverviewPage::refresh);
+  return opTable_;
+}
+
+/// Shows a hand-operated line as lots by op, unless the user has asked for the map.
+bool OverviewPage::showOps() {
+  const bool isLine = state().plant.fab.hasManualTransport;
+  setApplicable(start_, isLine);
+  setApplicable(mapButton_, isLine);
+  const bool showsOps = isLine && !mapButton_->isChecked();
+  main_->setCurrentIndex(showsOps ? 1 : 0);
+  legend_->setVisible(!showsOps);
+  if (!showsOps) return false;
+  const bool isCurrent = opsState_ != nullptr && opsArea_ == snapshot().area &&
+                         opsState_->lots.isSharedWith(state().lots) &&
+                         opsState_->plant.fab.routes.isSharedWith(state().plant.fab.routes);
+  opsState_ = snapshot().state;
+  opsArea_ = snapshot().area;
+  if (!isCurrent) {
+    ops_.assign(wipByOpRows(state(), opsArea_));
+    ops_.resort();
+  }
+  setCount(ops_.rowCount(), ops_.totalCount());
+  return true;
 }
 
 QWidget* OverviewPage::makeRight() {
@@ -123,14 +170,16 @@ QLayout* OverviewPage::makeFoot() {
   legend->setLotsPerBrick(plant_->lotsPerBrick());
   connect(plant_, &PlantView::scaleChanged, legend, &PlantLegend::setLotsPerBrick);
   foot->addWidget(legend);
+  legend_ = legend;
   return foot;
 }
 
 void OverviewPage::focusMain() {
-  plant_->setFocus();
+  main_->currentWidget()->setFocus();
 }
 
 void OverviewPage::open(const QString& id) {
+  mapButton_->setChecked(true);
   if (plant_->select(id)) openStation(id);
   focusMain();
 }
@@ -176,7 +225,9 @@ void OverviewPage::openAttention(const QString& id) {
 
 void OverviewPage::filterChanged(const QString& text) {
   filter_ = text.trimmed();
-  setFilterFault(stations_.setFilter(text));
+  const QString ofOps = ops_.setFilter(text);
+  const QString ofStations = stations_.setFilter(text);
+  setFilterFault(main_->currentWidget() == opTable_ ? ofOps : ofStations);
   refresh();
 }
 
@@ -229,7 +280,7 @@ void OverviewPage::showNews() {
 
 void OverviewPage::refresh() {
   figures_->setState(snapshot().state, stale());
-  showStations();
+  if (!showOps()) showStations();
   const QList<TableRow> attention =
       attentionRows(state(), snapshot().incidents, snapshot().zone, snapshot().nowMs) +
       approvalRows(state());

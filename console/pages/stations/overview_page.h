@@ -1,5 +1,5 @@
-/// The plant as a picture: is it well, and if not, where first? Beside it what needs attention, and
-/// the faceplate of a station that is opened.
+/// The Overview: the plant map, or for a hand-operated line the lots by op. Beside it are what
+/// needs attention, and the news or an open station.
 #pragma once
 
 #include "console/models/common/row_table.h"
@@ -34,6 +34,9 @@ class OverviewPage : public StationPage {
 
  private:
   QWidget* makeMap();
+  QWidget* makeOps();
+  /// Returns false if the map is shown instead.
+  bool showOps();
   QWidget* makeRight();
   QLayout* makeFoot();
   void openStation(const QString& station);
@@ -44,6 +47,9 @@ class OverviewPage : public StationPage {
 
   PlantMapModel picture_;
   RowTable stations_;  ///< Not displayed; the filter searches its rows.
+  RowTable ops_;
+  PlantStatePtr opsState_;  ///< The state and the area from which `ops_` was built.
+  AreaFilter opsArea_;
   RowTable attention_;
   RowTable news_;
   QString filter_;
@@ -52,7 +58,12 @@ class OverviewPage : public StationPage {
   Zone newsZone_ = Zone::kUtc;
   KeyFigures* figures_ = nullptr;
   Label* scope_ = nullptr;
+  QStackedWidget* main_ = nullptr;  ///< The map, or the lots by op.
   PlantView* plant_ = nullptr;
+  QWidget* legend_ = nullptr;
+  DataTable* opTable_ = nullptr;
+  QPushButton* start_ = nullptr;
+  QPushButton* mapButton_ = nullptr;
   ElidedLabel* servicesText_ = nullptr;
   QPushButton* servicesButton_ = nullptr;
   ServicesDrawer* services_ = nullptr;

@@ -273,7 +273,7 @@ void PlantView::paintEvent(QPaintEvent* event) {
   if (layout_.areas.isEmpty()) {
     painter.setPen(theme().muted);
     painter.drawText(viewport()->rect(), Qt::AlignCenter,
-                     tr("No stations yet. Waiting for the scheduling service."));
+                     tr("No tools yet. Waiting for the scheduling service."));
     return;
   }
   painter.scale(scale_, scale_);

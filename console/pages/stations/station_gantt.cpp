@@ -45,7 +45,7 @@ QString barLabel(const PlanBar& bar, const QFontMetrics& metrics, int width) {
 
 StationGantt::StationGantt(QWidget* parent)
     : QAbstractScrollArea(parent), lengthMs_(kDefaultVisibleSpanMs) {
-  setAccessibleName(tr("Station Gantt chart; press T for a table"));
+  setAccessibleName(tr("Tool Gantt chart; press T for a table"));
   setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
   setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn);
   setFocusPolicy(Qt::StrongFocus);
@@ -198,8 +198,8 @@ void StationGantt::paintEvent(QPaintEvent*) {
   if (tracks_.isEmpty()) {
     painter.setPen(theme().muted);
     painter.drawText(viewport()->rect().adjusted(kGap, kGap, -kGap, -kGap), Qt::TextWordWrap,
-                     filter_.empty() ? tr("No stations yet. Waiting for plant data.")
-                                     : tr("No stations match the filter. Press Esc to clear it."));
+                     filter_.empty() ? tr("No tools yet. Waiting for plant data.")
+                                     : tr("No tools match the filter. Press Esc to clear it."));
     return;
   }
   const int first = verticalScrollBar()->value();

@@ -130,7 +130,7 @@ void StationPage::showActions() {
   setApplicable(whatIf_, exists);
   const bool isLive = snapshot().shell == ShellState::kLive && !state().recorded;
   whatIf_->setEnabled(isLive);
-  setTip(whatIf_, isLive ? tr("Compares forecasts with and without an outage of this station.")
+  setTip(whatIf_, isLive ? tr("Compares forecasts with and without an outage of this tool.")
                          : tr("Simulation requires live data."));
 }
 

@@ -78,7 +78,7 @@ StationPane::StationPane(quint64 firstQueryId, QWidget* parent)
       dayText_(new Label(this)),
       alarms_(new DataTable(&alarmRows_, tr("Station alarms"), this)),
       sensors_(new SensorTrends(this)) {
-  setAccessibleName(tr("Station"));
+  setAccessibleName(tr("Tool"));
   content()->addWidget(whatIf_);
   content()->addWidget(status_, 1);
   statusLayout_->setContentsMargins(0, 0, 0, 0);

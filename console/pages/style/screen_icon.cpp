@@ -75,38 +75,12 @@ void drawCharts(QPainter& p) {
   p.drawPolyline(QPolygonF({{3, 11}, {6.5, 7.5}, {10, 13}, {13.5, 8}, {17, 11}}));
 }
 
-void drawHosts(QPainter& p) {
-  for (const double y : {3.0, 8.0, 13.0}) {
-    p.drawRect(QRectF(3, y, 14, 4));
-    p.drawPoint(QPointF(6, y + 2));
-  }
-}
-
-void drawAudit(QPainter& p) {
-  p.drawRect(QRectF(3.5, 2.5, 13, 15));
-  p.drawLine(QPointF(6.5, 6), QPointF(13.5, 6));
-  p.drawPolyline(QPolygonF({{6.5, 12}, {9, 14.5}, {13.5, 9.5}}));
-}
-
-void drawShift(QPainter& p) {
-  p.drawLine(QPointF(3, 6), QPointF(17, 6));
-  p.drawPolyline(QPolygonF({{14, 3}, {17, 6}, {14, 9}}));
-  p.drawLine(QPointF(3, 14), QPointF(17, 14));
-  p.drawPolyline(QPolygonF({{6, 11}, {3, 14}, {6, 17}}));
-}
-
 void drawSettings(QPainter& p) {
   for (const double y : {5.0, 10.0, 15.0}) p.drawLine(QPointF(3, y), QPointF(17, y));
   p.setBrush(p.pen().color());
   p.drawEllipse(QPointF(7, 5), 2, 2);
   p.drawEllipse(QPointF(13, 10), 2, 2);
   p.drawEllipse(QPointF(6, 15), 2, 2);
-}
-
-void drawAbout(QPainter& p) {
-  p.drawEllipse(QPointF(10, 10), 7.5, 7.5);
-  p.drawLine(QPointF(10, 9), QPointF(10, 14));
-  p.drawPoint(QPointF(10, 6));
 }
 
 }  // namespace
@@ -116,10 +90,9 @@ QIcon screenIcon(const QString& screen, int size) {
       {QStringLiteral("overview"), drawOverview},   {QStringLiteral("groups"), drawGroups},
       {QStringLiteral("incidents"), drawIncidents}, {QStringLiteral("news"), drawNews},
       {QStringLiteral("lots"), drawLots},           {QStringLiteral("history"), drawHistory},
-      {QStringLiteral("hosts"), drawHosts},         {QStringLiteral("audit"), drawAudit},
-      {QStringLiteral("settings"), drawSettings},   {QStringLiteral("about"), drawAbout},
-      {QStringLiteral("shift"), drawShift},         {QStringLiteral("charts"), drawCharts},
-      {QStringLiteral("operate"), drawOperate},     {QStringLiteral("equipment"), drawEquipment}};
+      {QStringLiteral("setup"), drawSettings},      {QStringLiteral("charts"), drawCharts},
+      {QStringLiteral("runs"), drawLots},           {QStringLiteral("operate"), drawOperate},
+      {QStringLiteral("equipment"), drawEquipment}};
   constexpr int kScale = 2;  // Crisp if the screen has twice the pixels.
   QPixmap pixmap(size * kScale, size * kScale);
   pixmap.setDevicePixelRatio(kScale);

@@ -1,4 +1,4 @@
-/// The bar below every screen: a TimeTrack, the displayed time, a time field and two fixed buttons.
+/// The timeline: a TimeTrack, the displayed time, a time field and two fixed buttons.
 #pragma once
 
 #include "console/pages/timeline/time_track.h"

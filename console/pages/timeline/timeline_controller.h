@@ -23,6 +23,8 @@ class TimelineController : public QObject {
   TimelineController(PlantSource* source, QWidget* window);
 
   TimeBar* bar() const { return bar_; }
+  /// Returns true while a past time is shown or requested, or a request has failed.
+  bool isInUse() const { return shown_ || wanted_ || !fault_.isEmpty(); }
   /// Replaces the live state in `snapshot` with the past state if a past time is selected.
   void present(Snapshot& snapshot);
   QList<Binding> keys();
