@@ -192,8 +192,6 @@ class Tour {
     page->toggleFold();
     page->show(IncidentScope::kEarlier);
     take(QStringLiteral("incidents-earlier"));
-    page->showFigures();
-    take(QStringLiteral("incidents-figures"));
     page->show(IncidentScope::kOpen);
   }
 

@@ -2,7 +2,6 @@ cohort_add_library(console_models
   LAYER console_models
   SOURCES
     state/activity.cpp
-    incidents/alarm_figures.cpp
     feed/alarm_fold.cpp
     incidents/alarm_kind.cpp
     incidents/attention_rows.cpp
@@ -29,7 +28,6 @@ cohort_add_library(console_models
     incidents/incident_actions.cpp
     incidents/incident_advice.cpp
     incidents/incident_causes.cpp
-    incidents/incident_timeline.cpp
     incidents/incident_parts.cpp
     incidents/closed_incidents.cpp
     incidents/incident_rows.cpp

@@ -3,7 +3,6 @@ cohort_add_library(console_pages
   SOURCES
     shell/about_page.cpp
     commands/action_dialog.cpp
-    incidents/alarm_figures_view.cpp
     incidents/alarm_strip.cpp
     commands/audit_page.cpp
     common/bindings.cpp
@@ -27,7 +26,6 @@ cohort_add_library(console_pages
     history/history_page.cpp
     hosts/hosts_page.cpp
     incidents/incident_detail.cpp
-    incidents/incident_context_view.cpp
     incidents/incidents_page.cpp
     incidents/incidents_refresh.cpp
     shell/navigator.cpp

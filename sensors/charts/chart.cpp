@@ -193,9 +193,14 @@ void add_capability_rows(const Chart& chart,
                                 capability.out_of_spec, values, 100 * share, chart.points.size()));
 }
 
+/// Shows about a hundredth of `sigma`.
 std::string format_limits(const ControlLimits& limits, double sigma) {
-  return fmt::format("LCL {}, centre {}, UCL {}", format_value(limits.lower, sigma),
-                     format_value(limits.centre, sigma), format_value(limits.upper, sigma));
+  const double place = sigma > 0 ? std::pow(10, std::floor(std::log10(sigma)) - 2) : 0;
+  const auto format = [&](double value) {
+    return format_value(place > 0 ? std::round(value / place) * place + 0.0 : value, sigma);
+  };
+  return fmt::format("LCL {}, centre {}, UCL {}", format(limits.lower), format(limits.centre),
+                     format(limits.upper));
 }
 
 }  // namespace

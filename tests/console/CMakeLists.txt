@@ -69,4 +69,9 @@ cohort_add_test(tst_console_logs LABEL console GUI SOURCES tst_console_logs.cpp
   DEPS console_bridge console_pages console_models sensors_sqlite)
 cohort_add_test(tst_console_batches LABEL console GUI SOURCES tst_console_batches.cpp
   DEPS catalog console_pages console_models)
+cohort_add_test(tst_console_shell LABEL console GUI SOURCES tst_console_shell.cpp
+  DEPS console_pages console_models)
+add_dependencies(tst_console_shell cohort)
+cohort_add_test(tst_console_story LABEL console SOURCES tst_console_story.cpp
+  DEPS console_models failure_story)
 cohort_move_to_second_tier(slow tst_console_tour)

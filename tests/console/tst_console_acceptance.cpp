@@ -117,10 +117,11 @@ class TstConsoleAcceptance : public QObject {
       bench.window.goTo(screen);
       QCoreApplication::processEvents();
       const Page* page = bench.window.page(screen);
-      for (const auto* label : page->findChildren<QLabel*>()) {
-        if (label->text() != page->title()) continue;
-        if (title.isNull()) title = label->mapTo(&bench.window, QPoint());
-        QCOMPARE(label->mapTo(&bench.window, QPoint()), title);
+      for (const auto* heading : page->findChildren<QWidget*>(Qt::FindDirectChildrenOnly)) {
+        const bool isTabs = heading->accessibleName() == u"Pages of this screen";
+        if (!isTabs && heading->property("text") != page->title()) continue;
+        if (title.isNull()) title = heading->mapTo(&bench.window, QPoint());
+        QCOMPARE(heading->mapTo(&bench.window, QPoint()), title);
         break;
       }
       for (const auto* field : page->findChildren<QLineEdit*>()) {

@@ -96,7 +96,7 @@ class TstConsoleCharts : public QObject {
 
   void sensor_showsLimitsViolationsAndCapability() {
     ChartsFixture screen({49.6, 47.6, 49.9, 51.3, 47.8, 51.2, 52.6, 52.4, 53.6, 52.1, 60});
-    QVERIFY(screen.shows("LCL 45.8159, centre 50.81, UCL 55.8041"));
+    QVERIFY(screen.shows("LCL 45.82, centre 50.81, UCL 55.8"));
     QVERIFY(screen.drawsViolation());
     QTest::mouseClick(screen.find<ControlChartView>("Control chart"), Qt::LeftButton);
     QCOMPARE(screen.find<DataTable>("Charted runs")->currentId(), QStringLiteral("6"));

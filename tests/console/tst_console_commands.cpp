@@ -182,6 +182,7 @@ class TstConsoleCommands : public QObject {
     CommandDialog* const dialog = bench.open(name.constData());
     QVERIFY2(!dialog->windowTitle().isEmpty() && !dialog->windowTitle().contains(u'{'),
              qPrintable(dialog->windowTitle()));
+    if (auto* const more = visibleButton(*dialog, "More options")) more->click();
     const catalog::Command form = formOf(bench.state(), actionOf(command));
     catalog::Arguments expected;
     for (const catalog::Field& field : command.fields) {
@@ -239,7 +240,7 @@ class TstConsoleCommands : public QObject {
       QTest::keyClick(dialog->focusWidget(), Qt::Key_Return);
     }
     QCOMPARE(dialog->focusWidget(), dialog->confirmButton());
-    QCOMPARE(dialog->windowTitle(), text("Start lots of A: 5"));
+    QCOMPARE(dialog->windowTitle(), text("Start 5 lots of A"));
   }
 
   void enter_skipsTheAlternativeOfAFilledField() {
@@ -247,7 +248,7 @@ class TstConsoleCommands : public QObject {
     CommandDialog* const dialog = bench.open("lots split", "A-1");
     dialog->activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(dialog));
-    QCOMPARE(dialog->focusWidget()->objectName(), text("wafers"));
+    QCOMPARE(dialog->focusWidget()->objectName(), text("slots"));
     QTest::keyClicks(dialog->focusWidget(), text("2"));
     QTest::keyClick(dialog->focusWidget(), Qt::Key_Return);
     QCOMPARE(dialog->focusWidget()->objectName(), text("reason"));
@@ -371,7 +372,7 @@ class TstConsoleCommands : public QObject {
 
   void moreMenu_opensTheOtherCommands() {
     for (const auto& [screen, target, item, title] :
-         {std::array{"lots", "A-1", "Skip a step of lot…", "Skip a step of lot A-1"},
+         {std::array{"lots", "A-1", "Skip a step…", "Skip a step of lot A-1"},
           std::array{"overview", "ETC1", "Sign off PM…", "Sign off PM on ETC1"},
           std::array{"overview", "VEH1", "Set the integration level…",
                      "Set the integration level of VEH1"},

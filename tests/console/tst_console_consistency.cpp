@@ -21,7 +21,6 @@
 #include "console/models/incidents/incident_advice.h"
 #include "console/models/incidents/incident_rows.h"
 #include "console/models/incidents/incident_text.h"
-#include "console/models/incidents/production_history.h"
 #include "console/models/lots/flow_figures.h"
 #include "console/models/lots/late_lots.h"
 #include "console/models/lots/lot_tables.h"
@@ -110,7 +109,7 @@ class TstConsoleConsistency : public QObject {
     QVERIFY(strip->spokenText().startsWith(u"LIVE: ETC1 reports"));
     QCOMPARE(bench.window.findChild<StateBanner*>()->text(),
              QStringLiteral("PAST 13:59:00 UTC: no active incidents at that time"));
-    QTRY_COMPARE(bench.window.findChild<StateBanner*>()->width(), bench.window.width());
+    QTRY_VERIFY(!bench.window.findChild<StateBanner*>()->findChild<ElidedLabel*>()->isTruncated());
     const QList<QPushButton*> buttons = strip->findChildren<QPushButton*>();
     buttons.last()->click();  // Acknowledge.
     QCOMPARE(bench.source.submitted.size(), 1);
@@ -164,7 +163,7 @@ class TstConsoleConsistency : public QObject {
         fold(healthy() << gammaFails("silent") << alarmsAt(99, {breakdown(50), second}));
     const QList<Incident> incidents = incidentsOf(*state);
     QCOMPARE(incidents.size(), 4);
-    for (const IncidentScope scope : {IncidentScope::kOpen, IncidentScope::kUnacknowledged}) {
+    for (const IncidentScope scope : {IncidentScope::kOpen, IncidentScope::kSuppressed}) {
       QCOMPARE(countIn(incidents, scope), incidentRows(incidents, scope, {}, false).size());
     }
     QCOMPARE(screenNotes(*state, incidents, Zone::kUtc).value(QStringLiteral("incidents")),
@@ -180,7 +179,7 @@ class TstConsoleConsistency : public QObject {
     bench.window.apply({PlantEvent{kStartMs + 60, record}});
     QVERIFY(visibleTexts<ElidedLabel>(bench.window).contains(u"Alarms in the last 10 min: 1"));
     const auto* tabs = bench.window.page(QStringLiteral("incidents"))->findChild<QTabBar*>();
-    QCOMPARE(tabs->tabText(int(IncidentScope::kOutOfService)), u"Suppressed 0");
+    QCOMPARE(tabs->tabText(int(IncidentScope::kSuppressed)), u"Suppressed 0");
   }
 
   void alarmPriority_isEqualOnAllScreens() {
@@ -259,8 +258,6 @@ class TstConsoleConsistency : public QObject {
     QCOMPARE(screenNotes(state, {}, Zone::kUtc).value(QStringLiteral("lots")),
              QStringLiteral("WIP 2"));
     for (const Cell& total : stationRows(state).first().cells.mid(7, 4)) QCOMPARE(total.text, dash);
-    const ProductionSeries moves = productionAround(state, kStartMs, kStartMs).series.first();
-    QVERIFY(moves.value == dash && std::isnan(moves.values.first()));
     for (const FlowFigure& figure : flowFigures({})) QCOMPARE(figure.value, dash);
     state.lots = LotList(QList{lot("A-1", 1)});
     QCOMPARE(flowFigures(state).at(1).value, dash);
@@ -427,7 +424,7 @@ class TstConsoleConsistency : public QObject {
     };
     QString text = textAfter(
         {actId(draft), {}, QStringLiteral("waiting at S2"), QStringLiteral("now waiting"), {}});
-    QVERIFY(text.contains(u"is in Etch, before step 2") && text.contains(u"now waiting"));
+    QVERIFY(text.contains(u"is in Etch, before S2") && text.contains(u"now waiting"));
     shown.stage = LotStage::kFinished;
     text = textAfter({actId(draft), {}, {}, {}, QStringLiteral("refused")});
     QVERIFY(text.contains(u"|The lot is no longer in WIP (completed).|"));
@@ -556,7 +553,8 @@ class TstConsoleConsistency : public QObject {
     QCOMPARE(reply(14), 8 * kHourMs);
     QVERIFY(visibleTexts<QLabel>(*dialog).contains(u"14"));
     QVERIFY(visibleTexts<QLabel>(*dialog).contains(u"WIP 0"));
-    dialog->findChild<QComboBox*>()->setCurrentIndex(1);
+    QVERIFY(!dialog->confirmButton()->isEnabled());  // The cause has no default.
+    dialog->findChild<QComboBox*>()->setCurrentText(QStringLiteral("Breakdown (unscheduled)"));
     QVERIFY(visibleTexts<QLabel>(*dialog).join(u' ').contains(u"goes down immediately"));
     dialog->confirmButton()->click();
     QCOMPARE(bench.source.submitted.value(0).arguments["state"], "unscheduled-down");

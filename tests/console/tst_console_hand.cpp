@@ -242,11 +242,13 @@ class TstConsoleHand : public QObject {
   void clock_showsUncertaintyPlantTimeAndSpeed() {
     PlantState state;
     state.plant.clockFactor = 120;
-    state.clock = {true, 900'000};
+    state.clock = {true, 900'000'000};
     state.figures.plantMs = ((2 * 24 + 5) * 60 + 7) * 60'000LL;
     state.trend = {{kStartMs, 0, 0, 0}};
     QCOMPARE(clockLine(state, kStartMs + 1'000, Zone::kUtc),
-             QStringLiteral("14:00:01 UTC ± 900 µs · plant 2 d 05:09 · SIMULATED x120"));
+             QStringLiteral("14:00:01 UTC ± 900 ms · plant 2 d 05:09 · SIMULATED x120"));
+    state.clock.errorNs = 900'000;
+    QVERIFY(!clockLine(state, kStartMs, Zone::kUtc).contains(u'±'));
     QCOMPARE(clockLine(PlantState(), kStartMs, Zone::kUtc), QStringLiteral("14:00:00 UTC"));
   }
 

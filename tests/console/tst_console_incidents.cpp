@@ -7,14 +7,11 @@
 
 #include "console/bridge/history/past_alarms.h"
 #include "console/models/feed/recording.h"
-#include "console/models/incidents/alarm_figures.h"
 #include "console/models/incidents/evidence.h"
 #include "console/models/incidents/incident_actions.h"
 #include "console/models/incidents/incident_advice.h"
 #include "console/models/incidents/incident_rows.h"
 #include "console/models/incidents/incident_text.h"
-#include "console/models/incidents/incident_timeline.h"
-#include "console/models/shell/screen_notes.h"
 #include "console/plant_fixture.h"
 #include "program/paths.h"
 #include "services/clients/alarms/api.h"
@@ -301,13 +298,9 @@ class TstConsoleIncidents : public QObject {
                                    over(alarm("plant.lots", "plant", "has 9 lots"), 5)};
     const QList<Incident> incidents =
         incidentsOf(*fold(healthy() + QList<PlantEvent>{heardAt(9, figures), tableAt(10, all)}));
-    int sum = 0;
-    for (const IncidentScope scope : {IncidentScope::kOpen, IncidentScope::kShelved,
-                                      IncidentScope::kSuppressed, IncidentScope::kOutOfService}) {
-      QCOMPARE(countIn(incidents, scope), 1);
-      sum += countIn(incidents, scope);
-    }
-    QCOMPARE(sum, incidents.size());
+    QCOMPARE(countIn(incidents, IncidentScope::kOpen), 1);
+    QCOMPARE(countIn(incidents, IncidentScope::kSuppressed), 3);
+    QCOMPARE(incidents.size(), 4);
   }
 
   void everyAlarmKind_hasSpecificAdvice() {
@@ -365,7 +358,7 @@ class TstConsoleIncidents : public QObject {
         startRefused(*state, QStringLiteral("emulsion"), 1).contains(QStringLiteral("running")));
   }
 
-  void hostInMaintenance_refusesStart_andIsCounted() {
+  void hostInMaintenance_refusesStart() {
     PlantState state = *fold(healthy() << heardAt(9, view(4, {QStringLiteral("1.1/1")})));
     HostReport beta;
     beta.site = 2;
@@ -375,40 +368,6 @@ class TstConsoleIncidents : public QObject {
     QCOMPARE(adviceFor(state, incident).acts.first().draft->site, 3);
     QCOMPARE(startRefused(state, QStringLiteral("emulsion"), 2),
              QStringLiteral("beta is out for maintenance. Return it to service first."));
-    QCOMPARE(screenNotes(state, {}, Zone::kUtc).value(QStringLiteral("hosts")),
-             QStringLiteral("1 out"));
-  }
-
-  void timeline_listsCauseConsequencesAndPostings() {
-    QList<PlantEvent> events = withoutGamma();
-    quint64 number = 0;
-    const auto post = [&events, &number](qint64 afterMs, const char* subject, const char* lot) {
-      NewsRow row;
-      row.number = ++number;
-      row.atMs = kStartMs + afterMs;
-      row.subject = QString::fromLatin1(subject);
-      row.fields = {{QStringLiteral("lot"), QString::fromLatin1(lot)},
-                    {QStringLiteral("reason"), QStringLiteral("gamma was its host")}};
-      events += heardAt(afterMs, NewsItem{row});
-    };
-    post(2'000, "of.another.version", "A-1");
-    IncidentTimeline course;
-    const auto rows = [&] {
-      const PlantStatePtr state = fold(events);
-      const QList<Incident> incidents = incidentsOf(*state);
-      QStringList ids;
-      for (const TableRow& row : course.rowsOf(*state, incidents, incidents.first(), Zone::kUtc)) {
-        ids += row.id;
-      }
-      return ids.join(QStringLiteral(", "));
-    };
-    const QString first = QStringLiteral("incident host 3, incident member emulsion 3, news 1");
-    QCOMPARE(rows(), first);
-    post(3'000, "of.another.version", "A-2");
-    QCOMPARE(rows(), first + QStringLiteral(", news 2"));
-    // This posting is outside the time range of the incident's timeline.
-    post(5'000'000, "of.another.version", "A-3");
-    QCOMPARE(rows(), first + QStringLiteral(", news 2"));
   }
 
   void evidence_listsRelevantSensorsFirst() {
@@ -541,23 +500,6 @@ class TstConsoleIncidents : public QObject {
     const QList<CommandDraft> alone = acknowledgements(*state, incidents, first, true);
     QCOMPARE(alone.size(), 1);
     QCOMPARE(alone.first().seen, QStringLiteral("site.3.lost"));
-  }
-
-  void alarmMetrics_areComparedWithTargets() {
-    QList<AlarmRaise> raises;
-    for (int at = 0; at < 12; ++at) {
-      raises += {QStringLiteral("station.TRK1.4"), 2, kStartMs + at * 10'000};
-    }
-    const qint64 now = kStartMs + 5 * 60'000;
-    const QList<TableRow> rows = figureRows(*fold(healthy()), raises, kStartMs, now);
-    QStringList missed;
-    for (const TableRow& row : rows) {
-      if (row.cells.last().text == QStringLiteral("not met")) missed += row.cells.at(1).text;
-    }
-    QVERIFY(missed.contains(QStringLiteral("12")) && missed.contains(QStringLiteral("100 %")));
-    QCOMPARE(alarmRate(raises, kStartMs, now).perTenMinutes, QList<int>{12});
-    QCOMPARE(topTenRows(*fold(healthy()), raises).first().cells.at(2).text,
-             QStringLiteral("100 %"));
   }
 };
 

@@ -6,20 +6,17 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QRegularExpression>
-#include <QScrollBar>
 #include <QSignalSpy>
 #include <QTabBar>
 #include <QTest>
 
 #include "console/bridge/recording/recorded_source.h"
-#include "console/made_plant.h"
 #include "console/models/feed/recording.h"
 #include "console/models/incidents/incident_text.h"
 #include "console/models/shell/screen_notes.h"
 #include "console/pages/common/data_table.h"
 #include "console/pages/incidents/alarm_strip.h"
 #include "console/pages/incidents/incidents_page.h"
-#include "console/pages/stations/station_gantt.h"
 #include "console/pages/style/theme.h"
 #include "console/window_fixture.h"
 #include "console/workloads.h"
@@ -310,12 +307,13 @@ class TstConsoleIncidentsPage : public QObject {
   void strip_showsRootCause_andLinksToIt() {
     IncidentsBench bench;
     QCOMPARE(bench.strip->spokenText(), QStringLiteral("Nothing needs attention."));
-    const QRect place = bench.button(bench.strip, "Acknowledge")->geometry();
+    const QPoint place = bench.button(bench.strip, "Acknowledge")->mapToGlobal(QPoint());
     bench.now = kStartMs + 12'000;
     bench.loseGamma();
     QVERIFY(
         bench.strip->spokenText().startsWith(QStringLiteral("gamma is down, 14:00:01 UTC, 11 s")));
-    QCOMPARE(bench.button(bench.strip, "Acknowledge")->geometry(), place);
+    QCoreApplication::processEvents();
+    QCOMPARE(bench.button(bench.strip, "Acknowledge")->mapToGlobal(QPoint()), place);
     bench.window.goTo(QStringLiteral("overview"));
     bench.now += 1'000;
     QTest::mouseClick(bench.button(bench.strip, "Show"), Qt::LeftButton);
@@ -422,24 +420,9 @@ class TstConsoleIncidentsPage : public QObject {
     Incident consequences;
     consequences.cause = cause.id;
     consequences.unacknowledged = 1;
-    QCOMPARE(countIn({cause, consequences}, IncidentScope::kUnacknowledged), 1);
+    QCOMPARE(countUnacknowledged({cause, consequences}), 1);
     QCOMPARE(screenNotes({}, {cause, consequences}, Zone::kUtc).value(QStringLiteral("incidents")),
              QStringLiteral("1 unacked"));
-  }
-
-  void incidentChart_scrollsToStation_inLargePlant() {
-    IncidentsBench bench;
-    bench.window.apply(madeEvents({20, 1'500, 30, 100}));
-    QCoreApplication::processEvents();
-    bench.list->setCurrentIndex(bench.list->model()->index(0, 0));
-    QTest::keyClick(bench.list, Qt::Key_Right);
-    bench.list->setCurrentIndex(bench.list->model()->index(20, 0));
-    const QString station = bench.list->currentId().section(QLatin1Char('.'), 1, 1);
-    const auto* const chart = bench.page->findChild<StationGantt*>();
-    const QScrollBar& bar = *chart->verticalScrollBar();
-    QVERIFY2(std::ranges::count(chart->tracks().mid(bar.value(), bar.pageStep()), station,
-                                &StationTrack::station) == 1,
-             qPrintable(bench.list->currentId()));
   }
 
   void hostsHaveNames_onEveryScreen() {

@@ -6,7 +6,6 @@
 #include "console/bridge/convert/fab_conversion.h"
 #include "console/bridge/live/model_follower.h"
 #include "console/lots_fixture.h"
-#include "console/models/incidents/production_history.h"
 #include "console/models/lots/flow_figures.h"
 #include "console/models/lots/lot_status.h"
 #include "console/models/lots/route_progress.h"
@@ -161,13 +160,6 @@ class TstConsoleJobsAndRules : public QObject {
     QCOMPARE(dayOf(*state, QStringLiteral("ETC1"), {}).knownFromMs, kPlantNowMs - kHourMs);
   }
 
-  void batch_isOneMovePerLot() {
-    PlantState state = *fold(plantWith({}));
-    state.news = {postingAt(90, "lot.released"),
-                  postingAt(1, "lot.step-finished", "lots=A-1, A-2")};
-    QCOMPARE(productionAround(state, kStartMs, kStartMs).series.first().value, u"2");
-  }
-
   void lastJob_namesItsLots() {
     PlantState state = busyEtcher();
     state.news = {postingAt(300, "lot.step-started", "station=ETC1;order=1;lots=A-7;step=2"),
@@ -175,7 +167,7 @@ class TstConsoleJobsAndRules : public QObject {
                   postingAt(180, "lot.step-started", "station=ETC1;order=2;lots=A-8;step=2"),
                   postingAt(120, "lot.step-finished", "station=ETC1;order=2")};
     QCOMPARE(stationFacts(state, state.figures.stations[1], Zone::kUtc).last().text,
-             u"A-8: step 2, ended 12:00");
+             u"A-8: S2, ended 12:00");
   }
 
   void interruptedJobs_areDrawn_andCountAsTheLastJob() {
@@ -186,7 +178,7 @@ class TstConsoleJobsAndRules : public QObject {
         texts += planBarText(state, bar, Zone::kUtc);
       return texts.join(u'|');
     };
-    const QString aborted = QStringLiteral("A-6, step S2: 10:10 to 10:20, interrupted");
+    const QString aborted = QStringLiteral("A-6, S2: 10:10 to 10:20, interrupted");
     // The job of A-7 has lost its track-out. The lot's hold belongs to its job at another tool.
     state.news = {postingAt(230, "lot.step-started", "station=ETC1;order=1;lots=A-6;step=2"),
                   postingAt(220, "lot.step-aborted", "station=ETC1;order=1;lots=A-6"),
@@ -195,9 +187,9 @@ class TstConsoleJobsAndRules : public QObject {
                   postingAt(200, "lot.held", "lot=A-7;hold_kind=outcome-unknown"),
                   postingAt(180, "lot.step-started", "station=ETC1;order=4;lots=A-8;step=2"),
                   postingAt(120, "lot.held", "lot=A-8;hold_kind=outcome-unknown")};
-    QCOMPARE(bars(), aborted + QStringLiteral("|A-8, step S2: 11:00 to 12:00, interrupted"));
+    QCOMPARE(bars(), aborted + QStringLiteral("|A-8, S2: 11:00 to 12:00, interrupted"));
     QCOMPARE(stationFacts(state, state.figures.stations[1], Zone::kUtc).last().text,
-             u"A-8: step 2, interrupted 12:00");
+             u"A-8: S2, interrupted 12:00");
     state.news.insert(6, postingAt(150, "record.hole"));
     QCOMPARE(bars(), aborted);
   }
@@ -222,12 +214,11 @@ class TstConsoleJobsAndRules : public QObject {
     etcher.product = QStringLiteral("A");
     etcher.secondLots = {QStringLiteral("A-2")};
     QCOMPARE(stationFacts(state, etcher, Zone::kUtc).at(2).text,
-             u"A-1: step 2, etch-oxide; second job: A-2");
+             u"A-1: S2, etch-oxide; second job: A-2");
     QStringList bars;
     for (const PlanBar& bar : dayOf(state, etcher.name, {}).bars)
       bars += planBarText(state, bar, Zone::kUtc);
-    QCOMPARE(bars.join(u'|'),
-             u"A-1, step S2: 13:00 to 15:00, running|A-2, step S2: 14:00 to 16:00, running");
+    QCOMPARE(bars.join(u'|'), u"A-1, S2: 13:00 to 15:00, running|A-2, S2: 14:00 to 16:00, running");
   }
 
   void plannedCascade_keepsItsOverlap() {

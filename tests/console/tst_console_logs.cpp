@@ -39,6 +39,7 @@ std::unique_ptr<LogWindow> openLog(const QStringList& remarks = {}) {
   logs.files = {QStringLiteral("logs/etch.csv")};
   logs.span = {runs.front().from.ns, runs.back().to.ns};
   logs.remarks = remarks;
+  rankLoggedRuns(store, runs, logs);
   auto window = std::make_unique<LogWindow>(
       logs, [store](const HistoryQuestion& question) { return answerFromLogs(store, question); },
       Zone::kUtc);
@@ -62,8 +63,17 @@ class TestConsoleLogs : public QObject {
   Q_OBJECT
 
  private slots:
+  void the_window_opens_on_the_worst_run() {
+    const auto window = openLog();
+    const SortedIndexModel* const rows = window->currentPage()->findChild<DataTable*>()->rows();
+    QCOMPARE(rows->rowCount(), kLoggedRuns);
+    QTRY_VERIFY(visibleLogTexts<QLabel>(*window).contains(u"W29"));
+    QVERIFY(visibleLogTexts<QLabel>(*window).contains(u"1 of 30 runs flagged"));
+  }
+
   void history_opens_on_the_whole_log() {
     const auto window = openLog();
+    window->goTo(QStringLiteral("history"));
     const Review& review = qobject_cast<HistoryPage*>(window->currentPage())->review();
     QTRY_VERIFY(!review.waiting());
     QCOMPARE(review.time().span().fromNs, kLogStartNs + kNsPerSecond);
@@ -73,7 +83,7 @@ class TestConsoleLogs : public QObject {
 
   void the_window_does_not_pretend_to_have_a_plant() {
     const auto window = openLog();
-    QCOMPARE(window->windowTitle(), QStringLiteral("History – etch.csv – Cohort (NO PLANT)"));
+    QCOMPARE(window->windowTitle(), QStringLiteral("Runs – etch.csv – Cohort (NO PLANT)"));
     QVERIFY(visibleLogTexts<QLabel>(*window).contains(u"NO PLANT"));
     QVERIFY(!visibleLogTexts<QLabel>(*window).contains(
         QRegularExpression(QStringLiteral("live|playback"))));
@@ -85,6 +95,7 @@ class TestConsoleLogs : public QObject {
 
   void a_run_is_compared() {
     const auto window = openLog();
+    window->goTo(QStringLiteral("history"));
     for (const Binding& binding : window->currentPage()->keys()) {
       if (binding.keys == QKeySequence(Qt::Key_B)) binding.act();
     }

@@ -145,7 +145,7 @@ class TstConsoleLots : public QObject {
     works.holdReason = QStringLiteral("recipe check");
     const PlantStatePtr state = fold(plantWith({works}));
     QCOMPARE(placeOf(state, 0), QStringLiteral("ETC1 until 15:00, then on hold: recipe check"));
-    QCOMPARE(holdLines(works, {}),
+    QCOMPARE(holdLines(state->plant.fab, works, {}),
              QStringList(QStringLiteral("Hold after current job: recipe check")));
     QCOMPARE(lotActionRefusal(CommandAction::kResumeLot, &works, {}), QString());
   }
@@ -193,7 +193,7 @@ class TstConsoleLots : public QObject {
     done.details = {.operation = "1090", .recipe = "old-cd", .materials = {{"bottle", "PR-1"}}};
     done.quantities = {{"cd", "nm", 9.0, 10.0, 49, 9.5, 8.0, 9.9, 2}};
     const StepProgress step = routeProgress(PlantState(), lot("A-1", 2), details).first();
-    QCOMPARE(stepTitle(step), u"S1 old-cd (1090)");
+    QCOMPARE(stepTitle(step), u"op 1090 old-cd");
     QCOMPARE(step.remark, u"cd 9.5 nm, 2 of 49 values outside 9 to 10, PR-1");
     const ListedNote waiver{
         {.kind = "waiver", .hold = 3, .text = "50 %1", .reason = "gauge drift"}};

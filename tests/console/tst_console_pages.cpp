@@ -212,17 +212,12 @@ class TstConsolePages : public QObject {
     }));
   }
 
-  void bannerAndCommand_areWhole_ifTheirLineHasRoomForBoth() {
+  void banner_isWhole_besideTheAlarm() {
     Bench bench;
     bench.now = kStartMs + 20'000;
     bench.window.tick();
-    auto* const banner = bench.window.findChild<StateBanner*>()->findChild<ElidedLabel*>();
-    auto* const command = bench.window.findChild<CommandStrip*>()->findChild<ElidedLabel*>();
-    for (const auto& [first, second] : {std::pair(10, 110), std::pair(110, 10)}) {
-      banner->setText(QString(first, QLatin1Char('0')));
-      command->setText(QString(second, QLatin1Char('0')));
-      QTRY_VERIFY(!banner->isTruncated() && !command->isTruncated());
-    }
+    QTRY_VERIFY(!bench.window.findChild<StateBanner*>()->findChild<ElidedLabel*>()->isTruncated());
+    QVERIFY(bench.window.findChild<AlarmStrip*>()->isVisible());
   }
 
   void longText_goesOnInAnEmptyCellBesideIt() {

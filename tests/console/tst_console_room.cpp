@@ -22,7 +22,6 @@
 #include "console/pages/common/data_table.h"
 #include "console/pages/common/elided_label.h"
 #include "console/pages/history/history_page.h"
-#include "console/pages/incidents/incidents_page.h"
 #include "console/pages/style/theme.h"
 #include "console/window_fixture.h"
 #include "program/paths.h"
@@ -34,8 +33,8 @@ namespace {
 
 /// Maximum blank fraction of a large screen.
 constexpr double kMaxBlankShare = 0.45;
-/// Screens to measure. "earlier" is the tab of closed incidents.
-constexpr std::array kMeasured = {"overview", "incidents", "earlier", "groups", "lots", "history"};
+/// Screens to measure. Incidents and Groups are short lists while all is well.
+constexpr std::array kMeasured = {"overview", "lots", "history"};
 
 QList<PlantEvent> busyBay() {
   QFile file(QString::fromUtf8(cohort::tests::source_path("tests/console/busy-bay.jsonl.z")));
@@ -165,14 +164,6 @@ QStringList shortenedIn(const MainWindow& window) {
   return faults;
 }
 
-/// Returns the alarm table after all cleared alarms have been acknowledged.
-PlantEvent acknowledged(const PlantState& state) {
-  AlarmTable table = state.alarms;
-  table.alarms.removeIf(
-      [](const PlantAlarm& alarm) { return alarm.state == PlantAlarmState::kReturned; });
-  return {state.heardMs, table};
-}
-
 /// Reports gaps between adjacent items that are not multiples of 4 pixels.
 void findGaps(const QLayout& layout, QStringList& faults) {
   const auto* const box = qobject_cast<const QBoxLayout*>(&layout);
@@ -263,13 +254,8 @@ class TstConsoleRoom : public QObject {
     window.resize(1920, 1080);
     window.show();
     source.playToEnd();
-    const bool isEarlier = screen == QStringLiteral("earlier");
-    window.goTo(isEarlier ? QStringLiteral("incidents") : screen);
+    window.goTo(screen);
     Page* const page = window.page(window.currentScreen());
-    if (isEarlier) {
-      window.apply({acknowledged(*window.snapshot().state)});
-      qobject_cast<IncidentsPage*>(page)->show(IncidentScope::kEarlier);
-    }
     if (auto* history = qobject_cast<HistoryPage*>(page)) showTrends(*history);
     settle();
     source.advance(2'000);

@@ -59,6 +59,7 @@ QWidget* focus(QWidget& window) {
 struct Window {
   Window() : window(&record, &preferences, false, [this] { return now; }) {
     window.resize(1366, 768);
+    window.findChild<StatusStrip*>()->setTimelineWanted(true);
     showActive(window);
     window.apply(healthy());
     window.apply({heardAt(100, SitesChange{2, {{1, 1}, {2, 1}}, {{3, QStringLiteral("crash")}}}),
@@ -326,4 +327,5 @@ class TstConsoleTime : public QObject {
 };
 
 QTEST_MAIN(TstConsoleTime)
+#include "console/pages/shell/status_strip.h"
 #include "tst_console_time.moc"

@@ -6,7 +6,6 @@
 #include "console/made_plant.h"
 #include "console/models/groups/group_rows.h"
 #include "console/models/groups/service_matrix.h"
-#include "console/models/incidents/production_history.h"
 #include "console/models/operations/host_rows.h"
 #include "console/models/shell/screen_notes.h"
 #include "console/models/stations/station_plan.h"
@@ -40,12 +39,11 @@ struct WideBench : Bench {
   }
 };
 
-PlantEvent posted(quint64 number, const char* subject, qint64 afterMs, const char* poster = "") {
+PlantEvent posted(quint64 number, const char* subject, qint64 afterMs) {
   NewsRow row;
   row.number = number;
   row.subject = QString::fromLatin1(subject);
   row.atMs = kStartMs + afterMs;
-  row.poster = QString::fromLatin1(poster);
   return heardAt(afterMs, NewsItem{row});
 }
 
@@ -152,7 +150,6 @@ class TstConsoleWide : public QObject {
   void navigationRail_showsStatus() {
     QList<PlantEvent> events = madeEvents({8, 16, 3, 110});
     const QHash<QString, QString> well = screenNotes(*fold(events), {}, Zone::kUtc);
-    QCOMPARE(well.value(QStringLiteral("hosts")), QStringLiteral("3 of 3"));
     QCOMPARE(well.value(QStringLiteral("groups")), QStringLiteral("healthy"));
     QVERIFY(well.value(QStringLiteral("lots")).startsWith(u"WIP "));  // There is no forecast.
     events.append(heardAt(90, view(4, {QStringLiteral("1.1/1")})));
@@ -160,46 +157,16 @@ class TstConsoleWide : public QObject {
     QCOMPARE(ill.value(QStringLiteral("groups")), QStringLiteral("1 at risk"));
   }
 
-  void productionTrends_coverAvailableDataAroundIncident() {
-    QList<PlantEvent> events = healthy();
-    Figures figures;
-    figures.released = 7;
-    figures.finished = 3;
-    events.append(heardAt(100, figures));
-    for (quint64 number = 1; number <= 30; ++number) {
-      const bool isMove = number % 3 == 0;
-      events.append(posted(number, isMove ? "lot.move-finished" : "lot.step-finished",
-                           1'000 * qint64(number)));
-    }
-    const PlantStatePtr state = fold(events);
-    const ProductionHistory course = productionAround(*state, kStartMs + 15'000, kStartMs + 20'000);
-    QCOMPARE(course.fromMs, kStartMs + 100);  // The time range is clipped to the available data.
-    QCOMPARE(course.series.at(0).value, QStringLiteral("20"));
-    QCOMPARE(course.series.at(1).value, QStringLiteral("10"));
-    QCOMPARE(course.series.at(2).value, QStringLiteral("4"));
-    QVERIFY(productionAround(*state, kStartMs - kDayMs, kStartMs - kDayMs + 1).series.isEmpty());
-  }
-
-  void groups_showLatestActivityAndRunningJobs() {
+  void groups_showRunningJobs() {
     WideBench bench("groups");
     Request request;
     request.service = QStringLiteral("emulsion");
     request.order = QStringLiteral("7");
     request.station = QStringLiteral("MET1");
     request.coordinator = QStringLiteral("2.1/1");
-    bench.window.apply({posted(1, "lot.finished", 20, "1.1/1"),
-                        posted(2, "lot.released", 21, "3.1/1"),
-                        heardAt(22, RequestTable{{request}})});
-    const DataTable* const groups = bench.table("Groups");
-    const int latest = groups->model()->columnCount() - 1;
-    QVERIFY(!groups->isColumnHidden(latest));
-    QVERIFY(!bench.cell("Groups", "emulsion", latest).isEmpty());
+    bench.window.apply({heardAt(22, RequestTable{{request}})});
     QCOMPARE(bench.cell("Jobs of all groups", "emulsion 7", 0), QStringLiteral("MET1"));
     QCOMPARE(bench.cell("Jobs of all groups", "emulsion 7", 3), QStringLiteral("beta"));
-    bench.window.resize(1366, 768);
-    QCoreApplication::processEvents();
-    QVERIFY(groups->isColumnHidden(latest));
-    QVERIFY(!bench.table("Jobs of all groups")->isVisible());
   }
 
   void suspectedHost_isMarked_untilItRespondsOrIsExcluded() {

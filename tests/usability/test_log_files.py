@@ -59,7 +59,7 @@ class LogFiles(unittest.TestCase):
         self.assertRegex(output, r"W29 .*Log\.RF power")
         self.assertRegex(self.shell(chart + " --strict").stdout, r"W27 .*rule")
         self.shell(console + " --tour pictures")
-        self.assertEqual(sorted(path.name for path in (self.folder / "pictures").iterdir()), ["charts.png", "history.png"])
+        self.assertEqual(sorted(path.name for path in (self.folder / "pictures").iterdir()), ["charts.png", "history.png", "runs.png"])
 
     def test_comparison_covers_the_file_and_ends_with_its_groups(self) -> None:
         def power(run: int, second: int) -> str:

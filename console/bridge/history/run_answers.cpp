@@ -12,10 +12,12 @@
 namespace cohort::console {
 
 RunInfo runInfoFrom(const sensors::Run& run) {
+  // The name of a plant's own run is an internal key, so its description omits it.
+  const std::size_t start = run.route_step == 0 ? 0 : run.name.size() + 1;
   return {textFrom(run.name),
           textFrom(run.station),
           textFrom(run.lot_names().empty() ? run.label : run.lot_names()),
-          textFrom(run.describe()),
+          textFrom(run.describe().substr(start)),
           {run.from.ns, run.to.ns}};
 }
 

@@ -27,8 +27,8 @@ namespace cohort::console {
 namespace {
 
 constexpr int kListWidth = 336;
-constexpr int kRangeWidth = 50;
-constexpr int kMomentWidth = 86;
+constexpr int kRangeWidth = 48;
+constexpr int kMomentWidth = 80;
 constexpr qint64 kMinuteNs = 60 * kNsPerSecond;
 constexpr qint64 kMessageMs = 10'000;
 /// Trends without new readings move on by such a part of their length.
@@ -359,7 +359,7 @@ void HistoryPage::showReview() {
                        : snapshot().past  ? tr("up to the selected time")
                        : stale()          ? tr("last known")
                                           : tr("live");
-  shown_->setText(tr("  %1   %2").arg(spanText(time.span(), nowNs, snapshot().zone), live));
+  shown_->setText(tr("%1  %2").arg(spanText(time.span(), nowNs, snapshot().zone), live));
   ranges_->setExclusive(false);
   for (QAbstractButton* button : ranges_->buttons()) {
     button->setChecked(time.live() && ranges_->id(button) * kMinuteNs == time.span().length());

@@ -3,8 +3,6 @@
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QPushButton>
-#include <QSplitter>
-#include <QStackedWidget>
 
 #include "console/models/incidents/incident_actions.h"
 #include "console/models/incidents/incident_text.h"
@@ -13,10 +11,6 @@
 #include "console/pages/common/elided_label.h"
 #include "console/pages/common/fixed_width_tab_bar.h"
 #include "console/pages/common/label.h"
-#include "console/pages/common/list_with_detail.h"
-#include "console/pages/common/splitter_moves.h"
-#include "console/pages/incidents/alarm_figures_view.h"
-#include "console/pages/incidents/incident_context_view.h"
 #include "console/pages/incidents/incident_detail.h"
 #include "console/pages/style/theme.h"
 
@@ -26,11 +20,6 @@ namespace {
 
 /// First request number for this screen. Each screen uses its own range.
 constexpr quint64 kFirstIncidentQueryId = 5'000'000'000;
-constexpr int kFiguresTab = int(IncidentScope::kEarlier) + 1;
-/// Percentage of the height that the list occupies in a wide window. The timeline fills the
-/// remainder.
-constexpr int kListShare = 30;
-constexpr int kMinListRows = 5;
 /// Minimum window width at which the details open together with the screen.
 constexpr int kDetailMinWidth = 1'200;
 
@@ -43,33 +32,17 @@ IncidentsPage::IncidentsPage(QWidget* parent)
   makePageHeader();
   makeList();
   makeDetail();
-  left_ = new QSplitter(Qt::Vertical, this);
-  left_->setChildrenCollapsible(false);
-  left_->setHandleWidth(kGap);
-  scene_ = new IncidentContextView(left_);
-  scene_->hide();
-  connect(scene_, &IncidentContextView::opened, this, &Page::goTo);
-  left_->addWidget(stack_);
-  left_->addWidget(scene_);
-  addListWithDetail(left_, pane_);
-}
-
-void IncidentsPage::showScene() {
-  const bool isSeen = window()->width() >= ListWithDetail::kWideLayoutMinWidth && !showsFigures();
-  if (isSeen == !scene_->isHidden()) return;
-  scene_->setVisible(isSeen);
-  if (!isSeen || wasMoved(*left_)) return;
-  left_->setSizes({1'000 * kListShare, 1'000 * (100 - kListShare)});
-}
-
-void IncidentsPage::resizeEvent(QResizeEvent* event) {
-  Page::resizeEvent(event);
-  showScene();
+  addListWithDetail(list_, pane_);
 }
 
 void IncidentsPage::showEvent(QShowEvent* event) {
   Page::showEvent(event);
-  if (countOpen(snapshot().incidents) > 0 && window()->width() >= kDetailMinWidth) showDetail();
+  revealDetail();
+}
+
+void IncidentsPage::revealDetail() {
+  const bool hasRows = table_.rowCount() > 0 || countOpen(snapshot().incidents) > 0;
+  if (hasRows && window()->width() >= kDetailMinWidth) showDetail();
 }
 
 void IncidentsPage::makePageHeader() {
@@ -77,10 +50,10 @@ void IncidentsPage::makePageHeader() {
   for (const QString& name : {tr("Open"), tr("Suppressed"), tr("Closed")}) {
     tabs_->addNamed(name);
   }
-  tabs_->addTab(tr("Statistics"));
   connect(tabs_, &QTabBar::currentChanged, this, [this] {
     hasChosen_ = false;
     redraw();
+    revealDetail();
   });
   auto* const head = new QHBoxLayout;
   head->setSpacing(kGap);
@@ -91,14 +64,7 @@ void IncidentsPage::makePageHeader() {
 }
 
 void IncidentsPage::makeList() {
-  stack_ = new QStackedWidget(this);
-  list_ = new DataTable(&table_, tr("Incidents"), stack_);
-  figures_ = new AlarmFiguresView(stack_);
-  stack_->addWidget(list_);
-  // Set the minimum height explicitly; otherwise it would be derived from the hidden statistics
-  // page.
-  stack_->setMinimumHeight(kMinListRows * kRowHeight);
-  stack_->addWidget(figures_);
+  list_ = new DataTable(&table_, tr("Incidents"), this);
   setFilteredTable(list_);
   list_->installEventFilter(this);
   connect(list_, &DataTable::currentIdChanged, this, &IncidentsPage::refreshDetail);
@@ -169,26 +135,18 @@ QList<Binding> IncidentsPage::keys() {
 }
 
 IncidentScope IncidentsPage::scope() const {
-  return IncidentScope(std::min(tabs_->currentIndex(), kFiguresTab - 1));
+  return IncidentScope(tabs_->currentIndex());
 }
 
 void IncidentsPage::show(IncidentScope scope) {
   tabs_->setCurrentIndex(int(scope));
 }
 
-void IncidentsPage::showFigures() {
-  tabs_->setCurrentIndex(kFiguresTab);
-}
-
-bool IncidentsPage::showsFigures() const {
-  return tabs_->currentIndex() == kFiguresTab;
-}
-
 void IncidentsPage::focusMain() {
   // If the current tab is empty but there are open incidents, switch to the tab that lists them.
-  const bool hides = !showsFigures() && !isFiltered_ && table_.rowCount() == 0;
+  const bool hides = !isFiltered_ && table_.rowCount() == 0;
   if (hides && countOpen(snapshot().incidents) > 0) show(IncidentScope::kOpen);
-  (showsFigures() ? figures_->mainTable() : list_)->setFocus();
+  list_->setFocus();
 }
 
 void IncidentsPage::open(const QString& id) {

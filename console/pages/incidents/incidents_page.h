@@ -10,16 +10,11 @@
 #include "console/models/incidents/incident_rows.h"
 #include "console/pages/common/page.h"
 
-class QSplitter;
-class QStackedWidget;
-
 namespace cohort::console {
 
-class AlarmFiguresView;
 class DetailPane;
 class ElidedLabel;
 class IncidentDetail;
-class IncidentContextView;
 class FixedWidthTabBar;
 
 class IncidentsPage : public Page {
@@ -36,7 +31,6 @@ class IncidentsPage : public Page {
   QList<Binding> keys() override;
   /// Switches to the tab for `scope`.
   void show(IncidentScope scope);
-  void showFigures();
   /// Expands or collapses the selected root cause.
   void toggleFold();
   /// Acknowledges the selected alarms, based on the state shown to the user.
@@ -52,7 +46,6 @@ class IncidentsPage : public Page {
   void filterChanged(const QString& text) override;
   /// Expands and collapses rows with the Right and Left keys.
   bool eventFilter(QObject* watched, QEvent* event) override;
-  void resizeEvent(QResizeEvent* event) override;
   void showEvent(QShowEvent* event) override;
 
  private:
@@ -69,7 +62,6 @@ class IncidentsPage : public Page {
   void makeAdvised();
   IncidentScope scope() const;
   const QList<Incident>& listed();
-  bool showsFigures() const;
   /// Rebuilds all rows after the user has switched tabs, edited the filter, or expanded or
   /// collapsed a row.
   void redraw();
@@ -77,10 +69,11 @@ class IncidentsPage : public Page {
   void refreshList();
   void refreshDetail();
   void refreshAdvised(const Incident* incident);
-  /// Updates the timeline, station chart and readings. `incident` may be null.
-  void refreshScene(const Incident* incident);
+  /// Updates the readings. `incident` may be null.
+  void refreshReadings(const Incident* incident);
   void requestTrends(const QList<SensorInfo>& sensors, const Incident& first);
-  void showScene();
+  /// Opens the details beside the list, if there is an incident and the window has room.
+  void revealDetail();
   void requestRecord();
   QStringList selected() const;
   QList<CommandDraft> wanted() const;
@@ -110,11 +103,7 @@ class IncidentsPage : public Page {
   QStringList trendSensors_;  ///< Sensors whose trends are shown.
   FixedWidthTabBar* tabs_ = nullptr;
   ElidedLabel* rate_ = nullptr;
-  QSplitter* left_ = nullptr;  ///< Holds the list and, in wide windows, the timeline.
-  QStackedWidget* stack_ = nullptr;
   DataTable* list_ = nullptr;
-  AlarmFiguresView* figures_ = nullptr;
-  IncidentContextView* scene_ = nullptr;
   DetailPane* pane_ = nullptr;
   IncidentDetail* detail_ = nullptr;
   QPushButton* acknowledge_ = nullptr;

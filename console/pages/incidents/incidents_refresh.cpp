@@ -1,10 +1,8 @@
 /// The IncidentsPage methods that handle plant updates.
 #include <QPushButton>
-#include <QStackedWidget>
 #include <algorithm>
 
 #include "console/models/common/translate.h"
-#include "console/models/incidents/alarm_figures.h"
 #include "console/models/incidents/incident_actions.h"
 #include "console/models/incidents/incident_text.h"
 #include "console/pages/common/click_guard.h"
@@ -13,8 +11,6 @@
 #include "console/pages/common/elided_label.h"
 #include "console/pages/common/fixed_width_tab_bar.h"
 #include "console/pages/common/label.h"
-#include "console/pages/incidents/alarm_figures_view.h"
-#include "console/pages/incidents/incident_context_view.h"
 #include "console/pages/incidents/incident_detail.h"
 #include "console/pages/incidents/incidents_page.h"
 #include "console/pages/style/theme.h"
@@ -35,7 +31,7 @@ QString alarmRateText(const AlarmFlood& flood, const QList<Incident>& incidents,
     return tr("Alarms in the last 10 min: %1").arg(flood.alarms);
   }
   const int causes = countOpen(incidents);
-  return tr("FLOOD since %1: %2 alarms in 10 min, %3. Start at the top.")
+  return tr("FLOOD since %1: %2 alarms in 10 min, %3")
       .arg(timeText(flood.sinceMs, zone))
       .arg(flood.alarms)
       .arg(causes == 1 ? tr("1 root cause") : tr("%1 root causes").arg(causes));
@@ -112,21 +108,8 @@ void IncidentsPage::refreshPageHeader() {
 
 void IncidentsPage::refresh() {
   refreshPageHeader();
-  const bool figuresVisible = showsFigures();
-  stack_->setCurrentWidget(figuresVisible ? static_cast<QWidget*>(figures_) : list_);
-  showScene();
-  if (figuresVisible || scope() == IncidentScope::kEarlier) requestRecord();
-  if (figuresVisible) {
-    const qint64 seenFrom = state().alarmHistory.knownFromMs;
-    qint64 from = seenFrom == 0 ? snapshot().nowMs : seenFrom;
-    if (record_.knownFromMs != 0) from = std::min(from, record_.knownFromMs);
-    // The time before the record begins must not count as free of alarms.
-    if (!state().missed.away) from = std::max(from, state().missed.fromMs);
-    figures_->present(state(), allRaises(state().alarmHistory.raises, record_.raises), from,
-                      snapshot().nowMs, stale());
-  } else {
-    refreshList();
-  }
+  if (scope() == IncidentScope::kEarlier) requestRecord();
+  refreshList();
   refreshDetail();
 }
 
@@ -206,7 +189,7 @@ void IncidentsPage::requestTrends(const QList<SensorInfo>& sensors, const Incide
   }
 }
 
-void IncidentsPage::refreshScene(const Incident* incident) {
+void IncidentsPage::refreshReadings(const Incident* incident) {
   const QList<Incident>& incidents = listed();
   const Incident* first = incident;
   if (first != nullptr && !first->cause.isEmpty()) {
@@ -223,29 +206,18 @@ void IncidentsPage::refreshScene(const Incident* incident) {
   const QList<SensorInfo> sensors = sensorsOf(state(), subject_).mid(0, IncidentDetail::kTrends);
   detail_->setSensors(sensors, stale(), snapshot().zone);
   if (first != nullptr) requestTrends(sensors, *first);
-  if (!scene_->isVisibleTo(this)) return;
-  // The chart scrolls to the first station, so move the selected row's station to the front.
-  QStringList stations = subject_.stations;
-  const qsizetype own = incident == nullptr ? -1 : stations.indexOf(incident->subject.name);
-  if (own > 0) stations.move(own, 0);
-  scene_->present(snapshot(), incidents, first, stations);
 }
 
 void IncidentsPage::refreshDetail() {
-  const bool figuresVisible = showsFigures();
-  const Incident* incident = figuresVisible ? nullptr : findIncident(listed(), list_->currentId());
-  const qsizetype toAcknowledge = figuresVisible ? 0 : wanted().size();
-  refreshAlarmButtons(incident, toAcknowledge);
+  const Incident* incident = findIncident(listed(), list_->currentId());
+  refreshAlarmButtons(incident, wanted().size());
   refreshAdvised(incident);
   updateCommandButtons();
-  pane_->setEmptyText(
-      figuresVisible
-          ? tr("These statistics cover all alarms. Incidents are listed on the other tabs.")
-          : tr("Select an incident to see its details and recommended actions."));
+  pane_->setEmptyText(tr("Select an incident to see its details and recommended actions."));
   pane_->showEmpty(incident == nullptr);
   pane_->setTitle(incident == nullptr ? QString() : incidentSentence(*incident));
   if (incident != nullptr) detail_->present(snapshot(), *incident, advice_);
-  refreshScene(incident);
+  refreshReadings(incident);
 }
 
 }  // namespace cohort::console

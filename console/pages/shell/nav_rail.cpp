@@ -20,7 +20,7 @@ namespace cohort::console {
 namespace {
 
 constexpr int kWide = 140;
-constexpr int kNarrow = 80;
+constexpr int kNarrow = 84;
 constexpr int kNarrowButton = 46;
 constexpr int kButton = 36;
 constexpr int kIcon = 20;

@@ -16,7 +16,7 @@ namespace {
 constexpr int kFigureLine = 16;
 constexpr int kValueLine = 24;
 /// Of the width, by the length of what stands below each value.
-constexpr std::array<int, kFlowFigures> kFigureShares = {15, 17, 13, 12, 11, 19};
+constexpr std::array<int, kFlowFigures> kFigureShares = {16, 16, 13, 12, 11, 19};
 
 void colour(QWidget* widget, const QColor& ink) {
   QPalette palette = widget->palette();

@@ -53,12 +53,8 @@ StationGantt::StationGantt(QWidget* parent)
   goToNow();
 }
 
-qint64 StationGantt::anchorMs() const {
-  return momentMs_ == 0 ? plantNowMs(*snapshot_.state) : momentMs_;
-}
-
 PlanSpan StationGantt::span() const {
-  const qint64 from = anchorMs() + offsetMs_;
+  const qint64 from = plantNowMs(*snapshot_.state) + offsetMs_;
   return {from, from + lengthMs_};
 }
 
@@ -117,21 +113,6 @@ void StationGantt::scrollToLot(const Lot& lot) {
     track = std::ranges::find(std::as_const(tracks_), step->area, &StationTrack::area);
   }
   if (track != tracks_.cend()) verticalScrollBar()->setValue(int(track - tracks_.cbegin()));
-}
-
-void StationGantt::setMoment(qint64 plantMs) {
-  if (plantMs == momentMs_) return;
-  momentMs_ = plantMs;
-  goToNow();
-}
-
-void StationGantt::setMarked(const QStringList& stations) {
-  if (stations == marked_) return;
-  marked_ = stations;
-  const auto first =
-      std::ranges::find(std::as_const(tracks_), marked_.value(0), &StationTrack::station);
-  if (first != tracks_.cend()) verticalScrollBar()->setValue(int(first - tracks_.cbegin()));
-  viewport()->update();
 }
 
 void StationGantt::rebuild() {
@@ -206,7 +187,7 @@ void StationGantt::paintEvent(QPaintEvent*) {
   const int last = std::min(int(tracks_.size()), first + viewport()->height() / rowHeight() + 1);
   paintAxis(painter);  // Paint the grid first, behind the lot names.
   for (int row = first; row < last; ++row) paintRow(painter, row);
-  paintMoments(painter);
+  paintNow(painter);
 }
 
 void StationGantt::paintAxis(QPainter& painter) const {
@@ -232,15 +213,11 @@ void StationGantt::paintAxis(QPainter& painter) const {
   }
 }
 
-void StationGantt::paintMoments(QPainter& painter) const {
-  const auto drawLine = [&](qint64 plantMs, const QColor& ink) {
-    const int x = int(xOf(plantMs));
-    if (x < kNames) return;
-    painter.setPen(QPen(ink, 2));
-    painter.drawLine(x, kAxis - 3, x, viewport()->height());
-  };
-  drawLine(plantNowMs(*snapshot_.state), theme().text);
-  if (momentMs_ != 0) drawLine(momentMs_, theme().focus);
+void StationGantt::paintNow(QPainter& painter) const {
+  const int x = int(xOf(plantNowMs(*snapshot_.state)));
+  if (x < kNames) return;
+  painter.setPen(QPen(theme().text, 2));
+  painter.drawLine(x, kAxis - 3, x, viewport()->height());
 }
 
 void StationGantt::paintRow(QPainter& painter, int row) const {
@@ -252,10 +229,6 @@ void StationGantt::paintRow(QPainter& painter, int row) const {
   const bool stale = isStale(snapshot_.shell);
   painter.setPen(stale ? theme().staleInk : theme().text);
   const QRect name(6, top, kNames - 12, rowHeight());
-  if (marked_.contains(track.station)) {
-    painter.fillRect(QRect(0, top, kNames - 2, rowHeight() - 1), theme().selection);
-    painter.setFont(strongFont());
-  }
   painter.drawText(name, Qt::AlignVCenter | Qt::AlignLeft,
                    painter.fontMetrics().elidedText(track.station, Qt::ElideMiddle, name.width()));
   const bool firstOfArea = row == 0 || tracks_.at(row - 1).area != track.area;

@@ -23,12 +23,8 @@ class StationGantt : public QAbstractScrollArea {
   QString setFilter(const QString& text);
   /// Highlights the bars for `lot`. An empty name clears the highlight.
   void setLot(const QString& lot);
-  /// Scrolls to `plantMs` and marks it with a line. Zero selects the current time.
-  void setMoment(qint64 plantMs);
   /// Scrolls to the lot's station, or else to the area of its step.
   void scrollToLot(const Lot& lot);
-  /// Highlights the stations and scrolls to the first one.
-  void setMarked(const QStringList& stations);
   const QList<StationTrack>& tracks() const { return tracks_; }
   /// Returns the number of stations before filtering.
   int stationCount() const { return stationCount_; }
@@ -50,7 +46,6 @@ class StationGantt : public QAbstractScrollArea {
 
  private:
   PlanSpan span() const;
-  qint64 anchorMs() const;
   void move(qint64 byMs);
   void zoom(double factor);
   void rebuild();
@@ -63,7 +58,7 @@ class StationGantt : public QAbstractScrollArea {
   const PlanBar* barAt(const QPoint& point) const;
 
   void paintAxis(QPainter& painter) const;
-  void paintMoments(QPainter& painter) const;
+  void paintNow(QPainter& painter) const;
   void paintRow(QPainter& painter, int row) const;
   void paintBar(QPainter& painter, const PlanBar& bar, const QRectF& place,
                 double labelRight) const;
@@ -73,9 +68,7 @@ class StationGantt : public QAbstractScrollArea {
   QList<StationTrack> tracks_;
   int stationCount_ = 0;
   QString lot_;
-  QStringList marked_;
-  qint64 momentMs_ = 0;
-  qint64 offsetMs_ = 0;  ///< Start of the visible range, relative to anchorMs().
+  qint64 offsetMs_ = 0;  ///< Start of the visible range, relative to the current time.
   qint64 lengthMs_ = 0;
 };
 

@@ -61,8 +61,7 @@ void addAlarms(const ConsoleDriver& driver, QStringList& lines) {
   page->setFilterText(QStringLiteral("-~~"));
   QSet<QString> listed;
   for (const IncidentScope scope :
-       {IncidentScope::kShelved, IncidentScope::kSuppressed, IncidentScope::kOutOfService,
-        IncidentScope::kOpen, IncidentScope::kEarlier}) {
+       {IncidentScope::kSuppressed, IncidentScope::kOpen, IncidentScope::kEarlier}) {
     page->show(scope);
     const QAbstractItemModel& rows = *driver.table("Incidents")->model();
     for (int row = 0; row < rows.rowCount(); ++row) {

@@ -95,6 +95,10 @@ void ConsoleDriver::clickRow(const char* name, const QString& id) const {
 
 void ConsoleDriver::clickTime(qint64 atMs) const {
   TimeTrack* const track = window_.time()->bar()->track();
+  if (!track->isVisible()) {
+    click("Timeline");
+    QCoreApplication::processEvents();  // Lays the bar out.
+  }
   click(track, {track->placeOf(atMs), track->height() / 2});
 }
 

@@ -242,7 +242,7 @@ class TstConsoleActs : public QObject {
       return std::ranges::count(console_->window.findChildren<QLabel*>(), text("With outage"),
                                 &QLabel::text) == 2;
     }));
-    dialog->findChild<QComboBox*>()->setCurrentText(text("Unscheduled"));
+    dialog->findChild<QComboBox*>()->setCurrentText(text("Breakdown (unscheduled)"));
     savePictures(*dialog, "log-down");
     savePictures(*driver().page()->findChild<StationPane*>(), "what-if");
     driver().submitByKeyboard(text("pump failed"));

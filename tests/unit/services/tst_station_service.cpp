@@ -199,6 +199,10 @@ class TstStationService : public QObject {
       QCOMPARE(member->service->table().takeover_count(), static_cast<std::uint64_t>(takeovers));
       QVERIFY(member->service->table().running().empty());
     }
+    const auto reports = std::ranges::count_if(living(), [](const auto& member) {
+      return member->said_something_with("failover of job");
+    });
+    QCOMPARE(reports, takeovers);
   }
 
   void jobBeyondTheLimit_isReportedAndStartsLater() {
