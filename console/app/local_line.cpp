@@ -44,6 +44,14 @@ QByteArray readSmallFile(const QString& path) {
   return file.open(QIODevice::ReadOnly) ? file.read(kMaxBytes) : QByteArray();
 }
 
+/// Returns the last lines of a line's log, without its JSON.
+QString lastMessages(const QString& log) {
+  constexpr qsizetype kMaxLines = 6;
+  QStringList lines = QString::fromUtf8(readSmallFile(log)).split(u'\n', Qt::SkipEmptyParts);
+  lines.removeIf([](const QString& line) { return line.startsWith(u'{'); });
+  return lines.last(std::min(lines.size(), kMaxLines)).join(u'\n');
+}
+
 QList<QByteArray> commandOfProcess(qint64 pid) {
   return readSmallFile(QStringLiteral("/proc/%1/cmdline").arg(pid)).split('\0');
 }
@@ -88,17 +96,16 @@ bool startLine(const QString& plantFile, QWidget* window) {
   (new QVBoxLayout(&waiting))->addWidget(text);
   QTimer timer;
   QObject::connect(&timer, &QTimer::timeout, &waiting, [&] {
-    const QString messages = QString::fromUtf8(readSmallFile(log));
     hasFailed = commandOfProcess(pid).size() < 2;
-    if (hasFailed || messages.contains(u"\"ready\":true")) return waiting.accept();
-    text->setText(tr("Starting %1…\n%2").arg(file.completeBaseName(), messages.right(800)));
+    if (hasFailed || readSmallFile(log).contains("\"ready\":true")) return waiting.accept();
+    text->setText(tr("Starting %1…\n%2").arg(file.completeBaseName(), lastMessages(log)));
   });
   timer.start(kPollMs);
   if (!hasFailed) waiting.exec();
   if (!hasFailed) return true;
-  const QString messages = QString::fromUtf8(readSmallFile(log)).right(1'500);
   showMessage(window, waiting.windowTitle(), tr("The line did not start."),
-              pid != 0 ? messages : tr("Cannot run cohort, or cannot write %1.").arg(log), true);
+              pid != 0 ? lastMessages(log) : tr("Cannot run cohort, or cannot write %1.").arg(log),
+              true);
   return false;
 }
 

@@ -6,7 +6,6 @@
 #include <QTimer>
 #include <QVBoxLayout>
 
-#include "console/app/local_line.h"
 #include "console/pages/common/data_table.h"
 #include "console/pages/common/label.h"
 #include "console/pages/setup/setup_dialog.h"
@@ -18,6 +17,7 @@ namespace cohort::console {
 namespace {
 
 constexpr int kLineStateColumn = 1;
+constexpr int kLinePollMs = 2'000;
 
 /// Returns a path in the folder for new lines at which nothing exists yet.
 QString unusedLinePath(const QString& name) {
@@ -118,7 +118,7 @@ void StartWindow::addRecentLines(QLayout* layout) {
   connect(table_, &DataTable::currentIdChanged, this, &StartWindow::refresh, Qt::QueuedConnection);
   auto* const timer = new QTimer(this);
   connect(timer, &QTimer::timeout, this, &StartWindow::refresh);
-  timer->start(2'000);
+  timer->start(kLinePollMs);
   refresh();
 }
 
@@ -143,9 +143,43 @@ void StartWindow::openPlant(const QString& plantFile) {
                        QString::fromStdString(plant.error().text), true);
   }
   preferences_->addRecentPlant(plantFile);
-  if (isOwnLine(*plant) && !isLineRunning(*plant) && !startLine(plantFile, this)) return;
+  const bool isStopped = isOwnLine(*plant) && !isLineRunning(*plant);
+  if (isStopped && (offerToSwitch(*plant, plantFile) || !startLine(plantFile, this))) return;
   choice_.plantFile = plantFile;
+  choice_.isNewLine = plantFile == createdFile_;
   accept();
+}
+
+bool StartWindow::offerToSwitch(const config::PlantFile& plant, const QString& plantFile) {
+  for (const QString& file : preferences_->recentPlants()) {
+    const auto other = config::read_plant_file(file.toStdString());
+    if (!other || other->sites.front().port != plant.sites.front().port) continue;
+    if (!isOwnLine(*other) || !isLineRunning(*other)) continue;
+    const QString name = QString::fromStdString(other->plant.name);
+    const QString text = tr("%1 is running, and uses the same port. If you stop it, its data is "
+                            "kept, but nobody can track its lots.")
+                             .arg(name);
+    showQuestion(this, windowTitle(), text, tr("Stop %1, and start this line").arg(name),
+                 [this, line = *other, plantFile] {
+                   if (!stop(line)) return;
+                   auto* const timer = new QTimer(this);
+                   connect(timer, &QTimer::timeout, this, [this, timer, line, plantFile] {
+                     if (isLineRunning(line)) return;
+                     timer->stop();
+                     openPlant(plantFile);
+                   });
+                   timer->start(kLinePollMs);
+                 });
+    return true;
+  }
+  return false;
+}
+
+bool StartWindow::stop(const config::PlantFile& plant) {
+  if (stopLine(plant)) return true;
+  showMessage(this, tr("Stop the line"), tr("This plant was not started by you on this machine."),
+              tr("If it is a system service, stop it with systemctl."), true);
+  return false;
 }
 
 void StartWindow::stopSelected() {
@@ -155,11 +189,8 @@ void StartWindow::stopSelected() {
       tr("Stop %1? Its data is kept, but nobody can track lots until it is started "
          "again.")
           .arg(QString::fromStdString(plant->plant.name));
-  showQuestion(this, tr("Stop the line"), text, tr("Stop the line"), [this, line = *plant] {
-    if (stopLine(line)) return;
-    showMessage(this, tr("Stop the line"), tr("This plant was not started by you on this machine."),
-                tr("If it is a system service, stop it with systemctl."), true);
-  });
+  showQuestion(this, tr("Stop the line"), text, tr("Stop the line"),
+               [this, line = *plant] { stop(line); });
 }
 
 void StartWindow::createLine(const QString& sheets) {
@@ -168,8 +199,8 @@ void StartWindow::createLine(const QString& sheets) {
   SetupDialog dialog(newLineTask(sheets, unusedLinePath(name)), this);
   connect(&dialog, &SetupDialog::succeeded, &dialog, &QDialog::accept);
   if (dialog.exec() != QDialog::Accepted) return;
-  openPlant(dialog.value(1));
-  choice_.isNewLine = !choice_.plantFile.isEmpty();
+  createdFile_ = dialog.value(1);
+  openPlant(createdFile_);
 }
 
 /// Copies the example's sheets, so that the user can edit and apply them.

@@ -3,6 +3,7 @@
 
 #include <QDialog>
 
+#include "console/app/local_line.h"
 #include "console/models/common/row_table.h"
 
 class QLayout;
@@ -34,6 +35,10 @@ class StartWindow : public QDialog {
   void addRecentLines(QLayout* layout);
   void refresh();
   void openPlant(const QString& plantFile);
+  /// Offers to stop a recent line that uses the port of `plant`, and then to start `plant`.
+  /// Returns false if there is no such line.
+  bool offerToSwitch(const config::PlantFile& plant, const QString& plantFile);
+  bool stop(const config::PlantFile& plant);
   void stopSelected();
   void createLine(const QString& sheets);
   void createExample();
@@ -44,6 +49,7 @@ class StartWindow : public QDialog {
   QPushButton* open_ = nullptr;
   QPushButton* stop_ = nullptr;
   StartChoice choice_;
+  QString createdFile_;  ///< The plant file that this window has created, if any.
 };
 
 }  // namespace cohort::console

@@ -89,7 +89,7 @@ cohort_add_library(console_models
     feed/plant_source.h
     CUT shell/area_filter.cpp equipment/family_rows.cpp equipment/tool_rows.cpp incidents/annunciator.cpp news/latest_news.cpp
     CUT operate/operate_commands.cpp operate/operate_scans.cpp operate/operate_session.cpp operate/operate_text.cpp operate/step_entries.cpp operate/tool_queue_rows.cpp operate/value_sheet.cpp
-    CUT incidents/incident_story.cpp lots/op_text.cpp lots/wip_by_op.cpp disposition/disposition.cpp lots/wafer_history.cpp operations/command_batch.cpp operations/lot_batches.cpp
+    CUT incidents/incident_story.cpp state/op_text.cpp equipment/wip_by_op.cpp disposition/disposition.cpp lots/wafer_history.cpp operations/command_batch.cpp operations/lot_batches.cpp
   DEPS base calendar catalog failure_story replies table_files
   EXTERNAL Qt6::Core)
 target_link_libraries(cohort_console_models PUBLIC cohort_console_options)

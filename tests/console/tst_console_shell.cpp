@@ -9,7 +9,7 @@
 #include <QToolButton>
 
 #include "console/made_plant.h"
-#include "console/models/lots/wip_by_op.h"
+#include "console/models/equipment/wip_by_op.h"
 #include "console/pages/commands/command_dialog.h"
 #include "console/pages/setup/setup_dialog.h"
 #include "console/pages/shell/nav_rail.h"

@@ -113,7 +113,7 @@ QList<Posting> serviceSamples() {
       {"service.view", Message(emulsion).set("members", 3).set("joined", List{place(3)}),
        "emulsion: member on gamma joined, now 3 members (full strength)"},
       {"site.departed", Message().set("site", 3).set("reason", "silent"),
-       "Host gamma is down (silent)"},
+       "Host gamma went down (silent)"},
       {"service.all", Message().set("services", List{emulsion}), ""},
       {"service.restart", Message(emulsion).set("site", 3).set("attempt", 1),
        "Restarting emulsion on gamma, attempt 1"},

@@ -8,7 +8,7 @@
 #include "console/bridge/convert/plant_reading.h"
 #include "console/models/common/sample.h"
 #include "console/models/common/time_text.h"
-#include "console/models/lots/op_text.h"
+#include "console/models/state/op_text.h"
 #include "services/clients/scheduling/trace/api.h"
 
 namespace cohort::console {

@@ -6,9 +6,9 @@
 
 #include "console/models/common/translate.h"
 #include "console/models/lots/lot_status.h"
-#include "console/models/lots/op_text.h"
 #include "console/models/operations/form_fields.h"
 #include "console/models/operations/lot_batches.h"
+#include "console/models/state/op_text.h"
 #include "console/models/stations/station_text.h"
 #include "services/catalog/hold_kind.h"
 

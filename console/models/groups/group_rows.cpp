@@ -6,10 +6,10 @@
 #include "console/models/common/time_cell.h"
 #include "console/models/common/translate.h"
 #include "console/models/groups/service_matrix.h"
-#include "console/models/lots/op_text.h"
 #include "console/models/operations/command_text.h"
 #include "console/models/state/failure_text.h"
 #include "console/models/state/host_names.h"
+#include "console/models/state/op_text.h"
 
 namespace cohort::console {
 

@@ -4,7 +4,7 @@
 
 #include "console/models/common/translate.h"
 #include "console/models/lots/lot_status.h"
-#include "console/models/lots/op_text.h"
+#include "console/models/state/op_text.h"
 
 namespace cohort::console {
 

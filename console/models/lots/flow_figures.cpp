@@ -146,7 +146,7 @@ QList<FlowFigure> flowFigures(const PlantState& state) {
   const QList<double> inside =
       trendOf(state, [](const FigurePoint& point) { return double(point.inProcess); });
   QString usual = typicalRangeText(inside);
-  if (usual.isEmpty()) usual = tr("%1 starts").arg(f.starts());
+  if (usual.isEmpty()) usual = f.starts() == 1 ? tr("1 start") : tr("%1 starts").arg(f.starts());
   if (f.held > 0) usual = tr("%1 held, %2").arg(f.held).arg(usual);
   QList<FlowFigure> figures = {
       {tr("WIP"), QString::number(f.wip()), usual, inside, false},

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "console/models/common/translate.h"
-#include "console/models/lots/op_text.h"
+#include "console/models/state/op_text.h"
 #include "console/models/state/plan_time.h"
 
 namespace cohort::console {

@@ -6,8 +6,8 @@
 #include "console/models/common/value_text.h"
 #include "console/models/lots/late_lots.h"
 #include "console/models/lots/lot_status.h"
-#include "console/models/lots/op_text.h"
 #include "console/models/news/news_text.h"
+#include "console/models/state/op_text.h"
 #include "console/models/state/plan_time.h"
 
 namespace cohort::console {

@@ -4,9 +4,9 @@
 #include <algorithm>
 
 #include "console/models/common/translate.h"
-#include "console/models/lots/op_text.h"
 #include "console/models/news/news_text.h"
 #include "console/models/state/host_names.h"
+#include "console/models/state/op_text.h"
 
 namespace cohort::console {
 

@@ -56,7 +56,7 @@ QString siteView(const NewsFields& n) {
   return parts.isEmpty() ? tr("Host membership confirmed") : parts.join(QStringLiteral("; "));
 }
 QString siteDeparted(const NewsFields& n) {
-  return tr("Host %1 is down (%2)").arg(n.host("site"), n.text("reason"));
+  return tr("Host %1 went down (%2)").arg(n.host("site"), n.text("reason"));
 }
 
 QString disk(const NewsFields& n) {

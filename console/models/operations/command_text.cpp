@@ -5,9 +5,9 @@
 #include "console/models/common/time_text.h"
 #include "console/models/common/translate.h"
 #include "console/models/lots/lot_status.h"
-#include "console/models/lots/op_text.h"
 #include "console/models/operations/approval_text.h"
 #include "console/models/operations/host_rows.h"
+#include "console/models/state/op_text.h"
 #include "console/models/stations/station_text.h"
 
 namespace cohort::console {

@@ -6,8 +6,8 @@
 
 #include "console/models/common/moment_input.h"
 #include "console/models/common/translate.h"
-#include "console/models/lots/op_text.h"
 #include "console/models/operations/approval_text.h"
+#include "console/models/state/op_text.h"
 #include "console/models/state/plant_plan.h"
 
 namespace cohort::console {

@@ -44,7 +44,7 @@ QString missedText(const PlantState& state, Zone zone) {
                             ? tr("In the 24 hours before %1").arg(to)
                             : tr("From %1 (earliest recorded data) to %2").arg(from, to);
   const QString text = tr("%1: %2").arg(begin, missedParts(state).join(QStringLiteral(", ")));
-  return missed.away || state.recorded ? text : tr("%1. Handover: see the Shift screen").arg(text);
+  return missed.away || state.recorded ? text : tr("%1. Handover: see Shift").arg(text);
 }
 
 }  // namespace cohort::console

@@ -8,8 +8,8 @@
 
 #include "console/models/common/translate.h"
 #include "console/models/lots/lot_status.h"
-#include "console/models/lots/op_text.h"
 #include "console/models/news/news_text.h"
+#include "console/models/state/op_text.h"
 #include "console/models/state/plan_time.h"
 #include "console/models/state/plant_plan.h"
 #include "console/models/stations/job_sequencer.h"

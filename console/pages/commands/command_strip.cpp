@@ -140,8 +140,11 @@ void CommandStrip::present(const Snapshot& snapshot) {
   }
   const qint64 commandedMs = commands.isEmpty() ? 0 : commands.last().sentMs;
   const qint64 missedMs = snapshot.state->missed.toMs;
+  // A line that has only just been created has no past to summarize.
+  const bool isNew =
+      !snapshot.state->missed.away && missedMs - snapshot.state->missed.fromMs < kNoticeMs;
   const bool saysMissed =
-      !waits && missedMs > commandedMs && std::abs(snapshot.nowMs - missedMs) < kNoticeMs;
+      !waits && !isNew && missedMs > commandedMs && std::abs(snapshot.nowMs - missedMs) < kNoticeMs;
   const bool isRecent =
       !commands.isEmpty() && !readIds_.contains(shown_) &&
       (isPending(commands.last()) || snapshot.nowMs - commands.last().changedMs < kNoticeMs);

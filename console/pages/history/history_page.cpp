@@ -27,8 +27,8 @@ namespace cohort::console {
 namespace {
 
 constexpr int kListWidth = 336;
-constexpr int kRangeWidth = 48;
-constexpr int kMomentWidth = 80;
+constexpr int kRangeWidth = 50;
+constexpr int kMomentWidth = 74;
 constexpr qint64 kMinuteNs = 60 * kNsPerSecond;
 constexpr qint64 kMessageMs = 10'000;
 /// Trends without new readings move on by such a part of their length.
@@ -187,7 +187,7 @@ QHBoxLayout* HistoryPage::makeControls() {
   };
   moment_ = new QLineEdit(this);
   moment_->setObjectName(QStringLiteral("moment"));
-  moment_->setPlaceholderText(tr("Go to   :"));
+  moment_->setPlaceholderText(tr("Go to  :"));
   moment_->setAccessibleName(tr("Go to a time"));
   setTip(moment_, tr("13:42, 2026-11-23 13:42, 23.11. 13:42, or a relative time such as 2 h"));
   moment_->setFixedSize(kMomentWidth, kButtonHeight);

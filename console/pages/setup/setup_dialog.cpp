@@ -74,6 +74,8 @@ SetupDialog::SetupDialog(SetupTask task, QWidget* parent)
   });
   resize(task_.preview.isEmpty() ? QSize(680, 380) : QSize(860, 620));
   setPhase(Phase::kEditing);
+  inputs_.first()->setFocus();
+  proceed_->setDefault(true);
   if (!task_.preview.isEmpty() && missing().isEmpty()) proceed();
 }
 

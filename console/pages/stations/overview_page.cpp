@@ -8,9 +8,9 @@
 
 #include "console/models/common/time_cell.h"
 #include "console/models/common/translate.h"
+#include "console/models/equipment/wip_by_op.h"
 #include "console/models/groups/services_text.h"
 #include "console/models/incidents/attention_rows.h"
-#include "console/models/lots/wip_by_op.h"
 #include "console/models/news/news_text.h"
 #include "console/models/operations/approval_text.h"
 #include "console/models/stations/station_text.h"

@@ -1,4 +1,4 @@
-#include "console/models/lots/op_text.h"
+#include "console/models/state/op_text.h"
 
 #include "console/models/common/translate.h"
 

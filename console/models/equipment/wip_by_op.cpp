@@ -1,11 +1,11 @@
-#include "console/models/lots/wip_by_op.h"
+#include "console/models/equipment/wip_by_op.h"
 
 #include <QMap>
 #include <algorithm>
 #include <array>
 
 #include "console/models/common/translate.h"
-#include "console/models/lots/op_text.h"
+#include "console/models/state/op_text.h"
 
 namespace cohort::console {
 
