@@ -36,7 +36,8 @@ catalog::Command experimentForm(const PlantState& state) {
     return std::ranges::count(kKept, field.name) == 0;
   });
   for (catalog::Field& field : form.fields) {
-    if (field.name == "step") field.label = "Step to change", field.help = "the step to replace";
+    field.is_advanced = false;
+    if (field.name == "step") field.label = "Op to change", field.help = "the op to replace";
   }
   catalog::Field mergeStep = *commandOf(CommandAction::kHoldLot).field("step");
   mergeStep.name = "merge_step";

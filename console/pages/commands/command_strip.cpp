@@ -57,7 +57,7 @@ QString bulkResultText(const QList<CommandRecord>& commands, qint64 nowMs) {
 CommandStrip::CommandStrip(QWidget* parent)
     : QWidget(parent),
       label_(new ElidedLabel(this)),
-      show_(new QPushButton(tr("Show"), this)),
+      show_(new QPushButton(tr("Review"), this)),
       repeat_(new QPushButton(tr("Repeat…"), this)),
       seen_(new QPushButton(tr("Dismiss"), this)) {
   setFixedHeight(kHeight);

@@ -69,8 +69,7 @@ Sheet::Section note_section(const Report& report, const TimeFormatter& format_ti
 }
 
 Sheet::Section station_section(const Report& report) {
-  Sheet::Section section{"Stations down",
-                         {"Station", "Status", "Type", "Outages", "Downtime", "Reason"}};
+  Sheet::Section section{"Tools down", {"Tool", "Status", "Type", "Outages", "Downtime", "Reason"}};
   for (const Downtime& row : report.downtime) {
     const auto is_ongoing = [&row](const Downtime& other) {
       return other.ongoing_ms && other.station == row.station;
@@ -121,7 +120,7 @@ void shorten_outlook(Sheet::Section& section) {
 }
 
 Sheet::Section pm_section(const std::vector<Pm>& pms) {
-  Sheet::Section section{"Preventive maintenance", {"Station", "Plan", "Status"}};
+  Sheet::Section section{"Preventive maintenance", {"Tool", "Plan", "Status"}};
   for (const Pm& pm : pms) {
     std::string status = pm.status;
     if (pm.due_in_ms) status = "due in " + format_duration(*pm.due_in_ms);
@@ -136,7 +135,7 @@ Sheet::Section pm_section(const std::vector<Pm>& pms) {
 }
 
 Sheet::Section restriction_section(const std::vector<Restriction>& restrictions) {
-  Sheet::Section section{"Tool restrictions", {"Station", "Status", "Recipe", "Reason"}};
+  Sheet::Section section{"Tool restrictions", {"Tool", "Status", "Recipe", "Reason"}};
   for (const Restriction& row : restrictions) {
     section.rows.push_back({{row.station, row.status, row.recipe, row.reason}, row.is_active()});
   }
@@ -144,7 +143,7 @@ Sheet::Section restriction_section(const std::vector<Restriction>& restrictions)
 }
 
 Sheet::Section queue_time_section(const std::vector<QueueTime>& lots) {
-  Sheet::Section section{"Queue-time limits", {"Lot", "Area", "Step", "State", "Time left"}};
+  Sheet::Section section{"Queue-time limits", {"Lot", "Area", "Op", "State", "Time left"}};
   for (const QueueTime& row : lots) {
     const std::string left = row.left_ms < 0 ? "exceeded by " + format_duration(-row.left_ms)
                                              : format_duration(row.left_ms);
@@ -243,7 +242,7 @@ Sheet make_sheet(const Report& report, const TimeFormatter& format_time) {
         report.areas && std::ranges::count(*report.areas, report.area, &AreaFigures::area) == 0;
     sheet.warnings.push_back(
         is_unused ? fmt::format("Area {} has no tools or lots; see \"Areas\" below.", report.area)
-                  : fmt::format("Stations and lots are listed for {} only. Totals, notes and hosts "
+                  : fmt::format("Tools and lots are listed for {} only. Totals, notes and hosts "
                                 "cover the whole plant.",
                                 report.area));
   }

@@ -4,6 +4,7 @@
 #include <QDateTime>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QTabBar>
 #include <QTest>
 #include <QWindow>
 
@@ -81,6 +82,16 @@ void ConsoleDriver::click(const char* text) const {
   QAbstractButton* const found = button(text);
   QVERIFY2(found != nullptr, text);
   click(found, found->rect().center());
+}
+
+void ConsoleDriver::clickSecondTab(const char* screen) const {
+  click(screen);
+  QCoreApplication::processEvents();  // Lays the page out.
+  for (auto* tabs : page()->findChildren<QTabBar*>()) {
+    if (tabs->accessibleName() != u"Pages of this screen") continue;
+    return click(tabs, tabs->tabRect(1).center());
+  }
+  QFAIL("no tabs");
 }
 
 void ConsoleDriver::clickRow(const char* name, const QString& id) const {

@@ -28,6 +28,8 @@ class ConsoleDriver {
   /// Waits until the button with this label accepts clicks, then clicks it. Searches the dialog,
   /// the current screen and the window.
   void click(const char* button) const;
+  /// Clicks a screen in the navigation rail, and then its second tab.
+  void clickSecondTab(const char* screen) const;
   /// Waits for the row with this model id, then clicks its first column.
   void clickRow(const char* table, const QString& id) const;
   /// Clicks the time bar at the position of `atMs`.

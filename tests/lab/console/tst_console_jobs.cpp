@@ -158,7 +158,7 @@ class TstConsoleJobs : public QObject {
   }
 
   void lastNightsCommands_areFound() {
-    driver().click("Audit");
+    driver().clickSecondTab("News");
     QVERIFY(until([this] { return moments().size() >= 5; }));
     const QList<qint64> all = moments();
     driver().clickFilter();
@@ -174,7 +174,7 @@ class TstConsoleJobs : public QObject {
     const auto isSigned = [this](const char* note) {
       return driver().page()->findChild<QTextBrowser*>()->toPlainText().contains(text(note));
     };
-    driver().click("Shift");
+    driver().clickSecondTab("Overview");
     driver().type(text("watch the etcher"));
     driver().click("Sign");
     isDone("mouse", [&] { return isSigned("watch the etcher"); });
@@ -188,7 +188,7 @@ class TstConsoleJobs : public QObject {
 
   /// This test must run last, because it leaves host gamma out of service.
   void host_isTakenOut() {
-    driver().click("Hosts");
+    driver().clickSecondTab("Groups");
     driver().clickRow("Hosts", text("3"));
     driver().click("Take out for maintenance…");
     driver().submitByMouse(text("new disk"));

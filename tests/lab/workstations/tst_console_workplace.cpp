@@ -189,7 +189,7 @@ class TstConsoleWorkplace : public QObject {
 
   void job1_findALot() {
     search("a-417");
-    QVERIFY(driver().page()->selectedId() == "A-417" && sees("25 wafers in carrier"));
+    QVERIFY(driver().page()->selectedId() == "A-417" && sees("25 wafers in box"));
     checkActs();
   }
 
@@ -216,7 +216,7 @@ class TstConsoleWorkplace : public QObject {
   }
 
   void job4_handOver() {
-    driver().click("Shift");
+    driver().clickSecondTab("Overview");
     enter("watch ETCH-2");
     driver().click("Sign");
     QVERIFY(line_->shows("shift", "watch ETCH-2"));
@@ -224,7 +224,7 @@ class TstConsoleWorkplace : public QObject {
   }
 
   void violation_showsItsLotsToolsAndTraces() {
-    driver().click("Charts");
+    driver().clickSecondTab("History");
     QVERIFY(until(
         [this] { return column("Suspect tools", "tool") == QStringList{"GAUGE-1", "ETCH-2"}; }));
     QCOMPARE(column("Affected lots", "lot"), QStringList({"M-1", "V-1"}));
@@ -253,7 +253,7 @@ class TstConsoleWorkplace : public QObject {
   }
 
   void unmeasuredLot_isRemeasured_andTheToolIsStopped() {
-    driver().click("Charts");
+    driver().clickSecondTab("History");
     driver().clickRow("Affected lots", "M-1");
     driver().click("Remeasure…");
     enter("never measured");
@@ -406,7 +406,7 @@ class TstConsoleWorkplace : public QObject {
 
   void holdReworkAndScrap_appearOnTheLotAndTheChart() {
     const auto decide = [this](const char* lot, const QString& title, const QString& reason) {
-      driver().click("Charts");
+      driver().clickSecondTab("History");
       QVERIFY(until([&] { return column("Affected lots", "lot").contains(lot); }));
       driver().clickRow("Affected lots", lot);
       driver().click(qPrintable(title + "…"));

@@ -250,7 +250,7 @@ class TstShift : public QObject {
     QStringList titles;
     for (const auto& section : sheet.sections) titles += section.title.c_str();
     QCOMPARE(titles.join('|'),
-             "Handover notes|Stations down|Holds|Overdue lots|Host outages|"
+             "Handover notes|Tools down|Holds|Overdue lots|Host outages|"
              "Preventive maintenance|Areas");
   }
 
