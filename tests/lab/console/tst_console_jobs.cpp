@@ -192,7 +192,9 @@ class TstConsoleJobs : public QObject {
     driver().clickRow("Hosts", text("3"));
     driver().click("Take out for maintenance…");
     driver().submitByMouse(text("new disk"));
-    isDone("mouse", [this] { return stateOfGamma().startsWith(text("maintenance, ")); }, kHostMs);
+    isDone(
+        "mouse", [this] { return stateOfGamma().startsWith(text("maintenance, ")); }, kHostMs,
+        kActsMost + 1);  // Hosts is the second tab of Groups.
     runCommand("services resume gamma");
     QVERIFY(QTest::qWaitFor([this] { return console_->isWhole(); }, kHostMs));
     QVERIFY(until([this] { return stateOfGamma() == text("in service"); }));
@@ -221,14 +223,15 @@ class TstConsoleJobs : public QObject {
     driver().takeActionCount();
   }
 
-  void isDone(const char* way, const std::function<bool()>& is_so, int patienceMs = 30'000) {
+  void isDone(const char* way, const std::function<bool()>& is_so, int patienceMs = 30'000,
+              int maxActs = kActsMost) {
     const int acts = driver().takeActionCount();
     const bool isSo = QTest::qWaitFor(is_so, patienceMs);
     const QString job =
         QStringLiteral("%1, by %2: %3 acts").arg(text(QTest::currentTestFunction()), text(way));
     done_ += job.arg(acts);
     QVERIFY2(isSo, qPrintable(done_.last()));
-    QVERIFY2(acts > 0 && acts <= kActsMost, qPrintable(done_.last()));
+    QVERIFY2(acts > 0 && acts <= maxActs, qPrintable(done_.last()));
     begin();
   }
 

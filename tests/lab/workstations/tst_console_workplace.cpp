@@ -261,6 +261,7 @@ class TstConsoleWorkplace : public QObject {
     QVERIFY(line_->shows("lots show M-1", "rework from step 3 to step 2; reason: Remeasure (run "));
     driver().clickRow("Suspect tools", "ETCH-2");
     driver().click("Stop tool…");
+    driver().press(Qt::Key_Down);  // The cause has no default.
     enterReason("etches too deep");
     confirmAll({"done", "done"});
     QVERIFY(line_->shows("stations show ETCH-2", "etches too deep"));
