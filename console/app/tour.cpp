@@ -121,7 +121,8 @@ class Tour {
  private:
   /// A station's faceplate, and its tabs on the Equipment screen.
   void plant() {
-    const QList<StationState>& stations = window_.snapshot().state->figures.stations;
+    // The lists are copied, because a live plant replaces the state between the pictures.
+    const QList<StationState> stations = window_.snapshot().state->figures.stations;
     window_.goTo(QStringLiteral("overview"), stations.value(0).name);
     settle();
     take(QStringLiteral("overview-station"));
@@ -206,7 +207,7 @@ class Tour {
   void history() {
     window_.goTo(QStringLiteral("history"));
     HistoryPage& page = historyPage();
-    const QList<SensorInfo>& sensors = window_.snapshot().state->sensors;
+    const QList<SensorInfo> sensors = window_.snapshot().state->sensors;
     for (int at = 0; at < std::min<int>(3, int(sensors.size())); ++at) {
       page.toggleKept(sensors.at(at).name);
     }
@@ -230,7 +231,7 @@ class Tour {
   }
 
   void hosts() {
-    const QList<SiteInfo>& sites = window_.snapshot().state->plant.sites;
+    const QList<SiteInfo> sites = window_.snapshot().state->plant.sites;
     if (sites.isEmpty()) return;
     window_.goTo(QStringLiteral("hosts"), QString::number(sites.last().number));
     takeDetail(QStringLiteral("hosts-detail"), *window_.page(QStringLiteral("hosts")));

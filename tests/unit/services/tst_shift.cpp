@@ -209,7 +209,7 @@ class TstShift : public QObject {
       plant.add(news::kAlarmChanged, Message().set("alarms", Message::List{alarm}));
       plant.post_snapshot();
     }
-    QCOMPARE(section_of(plant.report(60, 540), "Stations"),
+    QCOMPARE(section_of(plant.report(60, 540), "Tools down"),
              "ETC1|down for 8 h 50 min|PM|1|8 h 00 min|clean\n"
              "MET2|back up|unscheduled|2|54 min|jam\n");
   }
@@ -308,7 +308,7 @@ class TstShift : public QObject {
     plant.apply(4, dispatch::QualifyTool{"WET-2", "clean", false, "particles"});
     const shift::Report photo = plant.report(0, 10, "Photo");
     QCOMPARE(section_of(photo, "Holds"), "B|on hold|scratch\n");
-    QCOMPARE(section_of(photo, "Stations"), "LITHO|down for 7 min|PM|1|7 min|clean\n");
+    QCOMPARE(section_of(photo, "Tools down"), "LITHO|down for 7 min|PM|1|7 min|clean\n");
     QCOMPARE(section_of(photo, "Tool restrictions"), "");
     QCOMPARE(section_of(photo, "Areas"), "Fab|0|0|1|1|2 of 3|7 min\nPhoto|0|0|1|1|0 of 1|7 min\n");
     QCOMPARE(figures_of(photo), figures_of(plant.report(0, 10)));
@@ -349,7 +349,7 @@ class TstShift : public QObject {
     QCOMPARE(figures_of(plant.report(15, 27)), "unknown|unknown|unknown|unknown|unknown → unknown");
     QCOMPARE(figures_of(plant.report(31, 40)), "0|0|0|no outs|5 → 5");
     QCOMPARE(section_of(plant.report(1, 40), "Not recorded"), "t10|t30\n");
-    QCOMPARE(section_of(plant.report(1, 40), "Stations"),
+    QCOMPARE(section_of(plant.report(1, 40), "Tools down"),
              "ETC1|back up|PM|1|at least 5 min|clean\n");
     QCOMPARE(section_of(plant.report(1, 27), "Overdue"), "Unknown");
     QVERIFY(!wire::to_message(plant.report(1, 40)).has("totals"));
@@ -364,7 +364,7 @@ class TstShift : public QObject {
     plant.add(tools::kNewsLost);
     plant.loses_news = false;
     plant.apply(30, dispatch::SetStation{"ETC1", EquipmentState::kScheduledDown, "clean"});
-    QCOMPARE(section_of(plant.report(1, 40), "Stations"),
+    QCOMPARE(section_of(plant.report(1, 40), "Tools down"),
              "ETC1|down for 10 min|PM|2|at least 15 min|clean\n");
   }
 
