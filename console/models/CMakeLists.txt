@@ -2,7 +2,6 @@ cohort_add_library(console_models
   LAYER console_models
   SOURCES
     state/activity.cpp
-    incidents/alarm_figures.cpp
     feed/alarm_fold.cpp
     incidents/alarm_kind.cpp
     incidents/attention_rows.cpp
@@ -23,14 +22,12 @@ cohort_add_library(console_models
     feed/failure_fold.cpp
     state/failure_text.cpp
     lots/flow_figures.cpp
-    groups/group_activity.cpp
     groups/group_rows.cpp
     state/host_names.cpp
     incidents/incident.cpp
     incidents/incident_actions.cpp
     incidents/incident_advice.cpp
     incidents/incident_causes.cpp
-    incidents/incident_timeline.cpp
     incidents/incident_parts.cpp
     incidents/closed_incidents.cpp
     incidents/incident_rows.cpp
@@ -63,7 +60,6 @@ cohort_add_library(console_models
     state/plant_plan.cpp
     CUT state/plant_state.cpp
     state/plan_time.cpp
-    incidents/production_history.cpp
     history/question_desk.cpp
     history/readings_export.cpp
     history/readings_table.cpp
@@ -93,7 +89,7 @@ cohort_add_library(console_models
     feed/plant_source.h
     CUT shell/area_filter.cpp equipment/family_rows.cpp equipment/tool_rows.cpp incidents/annunciator.cpp news/latest_news.cpp
     CUT operate/operate_session.cpp operate/tool_queue_rows.cpp
-    CUT disposition/disposition.cpp lots/wafer_history.cpp operations/command_batch.cpp operations/lot_batches.cpp
-  DEPS base calendar catalog operate replies table_files
+    CUT incidents/incident_story.cpp state/op_text.cpp equipment/wip_by_op.cpp disposition/disposition.cpp lots/wafer_history.cpp operations/command_batch.cpp operations/lot_batches.cpp
+  DEPS base calendar catalog failure_story operate replies table_files
   EXTERNAL Qt6::Core)
 target_link_libraries(cohort_console_models PUBLIC cohort_console_options)

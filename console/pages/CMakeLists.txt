@@ -3,7 +3,6 @@ cohort_add_library(console_pages
   SOURCES
     shell/about_page.cpp
     commands/action_dialog.cpp
-    incidents/alarm_figures_view.cpp
     incidents/alarm_strip.cpp
     commands/audit_page.cpp
     common/bindings.cpp
@@ -27,7 +26,6 @@ cohort_add_library(console_pages
     history/history_page.cpp
     hosts/hosts_page.cpp
     incidents/incident_detail.cpp
-    incidents/incident_context_view.cpp
     incidents/incidents_page.cpp
     incidents/incidents_refresh.cpp
     shell/navigator.cpp
@@ -58,7 +56,6 @@ cohort_add_library(console_pages
     stations/plant_painter.cpp
     stations/plant_view.cpp
     shell/preferences.cpp
-    incidents/production_trends.cpp
     stations/queue_painter.cpp
     lots/route_line.cpp
     style/screen_icon.cpp
@@ -87,5 +84,6 @@ cohort_add_library(console_pages
     CUT charts/charts_page.cpp charts/control_chart_view.cpp charts/charts_page_review.cpp charts/run_pane.cpp
     commands/batch_dialog.cpp commands/lot_list_dialog.cpp commands/recall_dialog.cpp common/slot_map.cpp lots/wafer_history_view.cpp
     CUT operate/operate_page.cpp operate/user_panel.cpp operate/control_panel.cpp operate/touch_widgets.cpp
-  DEPS console_models base catalog
+    CUT setup/setup_dialog.cpp setup/setup_tasks.cpp common/scan_guard.cpp history/runs_page.cpp
+  DEPS console_models base catalog failure_story
   EXTERNAL Qt6::Widgets)

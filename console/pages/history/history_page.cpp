@@ -28,7 +28,7 @@ namespace {
 
 constexpr int kListWidth = 336;
 constexpr int kRangeWidth = 50;
-constexpr int kMomentWidth = 86;
+constexpr int kMomentWidth = 74;
 constexpr qint64 kMinuteNs = 60 * kNsPerSecond;
 constexpr qint64 kMessageMs = 10'000;
 /// Trends without new readings move on by such a part of their length.
@@ -187,7 +187,7 @@ QHBoxLayout* HistoryPage::makeControls() {
   };
   moment_ = new QLineEdit(this);
   moment_->setObjectName(QStringLiteral("moment"));
-  moment_->setPlaceholderText(tr("Go to   :"));
+  moment_->setPlaceholderText(tr("Go to  :"));
   moment_->setAccessibleName(tr("Go to a time"));
   setTip(moment_, tr("13:42, 2026-11-23 13:42, 23.11. 13:42, or a relative time such as 2 h"));
   moment_->setFixedSize(kMomentWidth, kButtonHeight);
@@ -359,7 +359,7 @@ void HistoryPage::showReview() {
                        : snapshot().past  ? tr("up to the selected time")
                        : stale()          ? tr("last known")
                                           : tr("live");
-  shown_->setText(tr("  %1   %2").arg(spanText(time.span(), nowNs, snapshot().zone), live));
+  shown_->setText(tr("%1  %2").arg(spanText(time.span(), nowNs, snapshot().zone), live));
   ranges_->setExclusive(false);
   for (QAbstractButton* button : ranges_->buttons()) {
     button->setChecked(time.live() && ranges_->id(button) * kMinuteNs == time.span().length());

@@ -3,8 +3,6 @@
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QPushButton>
-#include <QSplitter>
-#include <QStackedWidget>
 
 #include "console/models/incidents/incident_actions.h"
 #include "console/models/incidents/incident_text.h"
@@ -13,10 +11,6 @@
 #include "console/pages/common/elided_label.h"
 #include "console/pages/common/fixed_width_tab_bar.h"
 #include "console/pages/common/label.h"
-#include "console/pages/common/list_with_detail.h"
-#include "console/pages/common/splitter_moves.h"
-#include "console/pages/incidents/alarm_figures_view.h"
-#include "console/pages/incidents/incident_context_view.h"
 #include "console/pages/incidents/incident_detail.h"
 #include "console/pages/style/theme.h"
 
@@ -26,13 +20,8 @@ namespace {
 
 /// First request number for this screen. Each screen uses its own range.
 constexpr quint64 kFirstIncidentQueryId = 5'000'000'000;
-constexpr int kFiguresTab = int(IncidentScope::kEarlier) + 1;
-/// Percentage of the height that the list occupies in a wide window. The timeline fills the
-/// remainder.
-constexpr int kListShare = 30;
-constexpr int kMinListRows = 5;
-/// Minimum width at which the flood message fits beside the tabs.
-constexpr int kSideBySideMinWidth = 1'500;
+/// Minimum window width at which the details open together with the screen.
+constexpr int kDetailMinWidth = 1'200;
 
 }  // namespace
 
@@ -43,60 +32,39 @@ IncidentsPage::IncidentsPage(QWidget* parent)
   makePageHeader();
   makeList();
   makeDetail();
-  left_ = new QSplitter(Qt::Vertical, this);
-  left_->setChildrenCollapsible(false);
-  left_->setHandleWidth(kGap);
-  scene_ = new IncidentContextView(left_);
-  scene_->hide();
-  connect(scene_, &IncidentContextView::opened, this, &Page::goTo);
-  left_->addWidget(stack_);
-  left_->addWidget(scene_);
-  addListWithDetail(left_, pane_);
+  addListWithDetail(list_, pane_);
 }
 
-void IncidentsPage::showScene() {
-  const bool isSeen = window()->width() >= ListWithDetail::kWideLayoutMinWidth && !showsFigures();
-  if (isSeen == !scene_->isHidden()) return;
-  scene_->setVisible(isSeen);
-  if (!isSeen || wasMoved(*left_)) return;
-  left_->setSizes({1'000 * kListShare, 1'000 * (100 - kListShare)});
+void IncidentsPage::showEvent(QShowEvent* event) {
+  Page::showEvent(event);
+  revealDetail();
 }
 
-void IncidentsPage::resizeEvent(QResizeEvent* event) {
-  Page::resizeEvent(event);
-  const bool isBeside = width() >= kSideBySideMinWidth;
-  head_->setDirection(isBeside ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
-  showScene();
+void IncidentsPage::revealDetail() {
+  const bool hasRows = table_.rowCount() > 0 || countOpen(snapshot().incidents) > 0;
+  if (hasRows && window()->width() >= kDetailMinWidth) showDetail();
 }
 
 void IncidentsPage::makePageHeader() {
   tabs_ = new FixedWidthTabBar(tr("Incident status"), this);
-  for (const QString& name : {tr("Open"), tr("Unacknowledged"), tr("Shelved"), tr("Manual holds"),
-                              tr("Suppressed"), tr("Closed")}) {
+  for (const QString& name : {tr("Open"), tr("Suppressed"), tr("Closed")}) {
     tabs_->addNamed(name);
   }
-  tabs_->addTab(tr("Statistics"));
   connect(tabs_, &QTabBar::currentChanged, this, [this] {
     hasChosen_ = false;
     redraw();
+    revealDetail();
   });
-  head_ = new QHBoxLayout;
-  head_->setSpacing(kGap);
-  head_->addWidget(tabs_);
+  auto* const head = new QHBoxLayout;
+  head->setSpacing(kGap);
+  head->addWidget(tabs_);
   rate_ = new ElidedLabel(this);
-  head_->addWidget(rate_, 1);
-  content()->addLayout(head_);
+  head->addWidget(rate_, 1);
+  content()->addLayout(head);
 }
 
 void IncidentsPage::makeList() {
-  stack_ = new QStackedWidget(this);
-  list_ = new DataTable(&table_, tr("Incidents"), stack_);
-  figures_ = new AlarmFiguresView(stack_);
-  stack_->addWidget(list_);
-  // Set the minimum height explicitly; otherwise it would be derived from the hidden statistics
-  // page.
-  stack_->setMinimumHeight(kMinListRows * kRowHeight);
-  stack_->addWidget(figures_);
+  list_ = new DataTable(&table_, tr("Incidents"), this);
   setFilteredTable(list_);
   list_->installEventFilter(this);
   connect(list_, &DataTable::currentIdChanged, this, &IncidentsPage::refreshDetail);
@@ -167,26 +135,18 @@ QList<Binding> IncidentsPage::keys() {
 }
 
 IncidentScope IncidentsPage::scope() const {
-  return IncidentScope(std::min(tabs_->currentIndex(), kFiguresTab - 1));
+  return IncidentScope(tabs_->currentIndex());
 }
 
 void IncidentsPage::show(IncidentScope scope) {
   tabs_->setCurrentIndex(int(scope));
 }
 
-void IncidentsPage::showFigures() {
-  tabs_->setCurrentIndex(kFiguresTab);
-}
-
-bool IncidentsPage::showsFigures() const {
-  return tabs_->currentIndex() == kFiguresTab;
-}
-
 void IncidentsPage::focusMain() {
   // If the current tab is empty but there are open incidents, switch to the tab that lists them.
-  const bool hides = !showsFigures() && !isFiltered_ && table_.rowCount() == 0;
+  const bool hides = !isFiltered_ && table_.rowCount() == 0;
   if (hides && countOpen(snapshot().incidents) > 0) show(IncidentScope::kOpen);
-  (showsFigures() ? figures_->mainTable() : list_)->setFocus();
+  list_->setFocus();
 }
 
 void IncidentsPage::open(const QString& id) {

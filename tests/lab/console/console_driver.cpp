@@ -4,6 +4,7 @@
 #include <QDateTime>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QTabBar>
 #include <QTest>
 #include <QWindow>
 
@@ -83,6 +84,16 @@ void ConsoleDriver::click(const char* text) const {
   click(found, found->rect().center());
 }
 
+void ConsoleDriver::clickSecondTab(const char* screen) const {
+  click(screen);
+  QCoreApplication::processEvents();  // Lays the page out.
+  for (auto* tabs : page()->findChildren<QTabBar*>()) {
+    if (tabs->accessibleName() != u"Pages of this screen") continue;
+    return click(tabs, tabs->tabRect(1).center());
+  }
+  QFAIL("no tabs");
+}
+
 void ConsoleDriver::clickRow(const char* name, const QString& id) const {
   DataTable* const rows = table(name);
   QVERIFY2(rows != nullptr, name);
@@ -95,6 +106,10 @@ void ConsoleDriver::clickRow(const char* name, const QString& id) const {
 
 void ConsoleDriver::clickTime(qint64 atMs) const {
   TimeTrack* const track = window_.time()->bar()->track();
+  if (!track->isVisible()) {
+    click("Timeline");
+    QCoreApplication::processEvents();  // Lays the bar out.
+  }
   click(track, {track->placeOf(atMs), track->height() / 2});
 }
 

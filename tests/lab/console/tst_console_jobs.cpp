@@ -158,7 +158,7 @@ class TstConsoleJobs : public QObject {
   }
 
   void lastNightsCommands_areFound() {
-    driver().click("Audit");
+    driver().clickSecondTab("News");
     QVERIFY(until([this] { return moments().size() >= 5; }));
     const QList<qint64> all = moments();
     driver().clickFilter();
@@ -174,7 +174,7 @@ class TstConsoleJobs : public QObject {
     const auto isSigned = [this](const char* note) {
       return driver().page()->findChild<QTextBrowser*>()->toPlainText().contains(text(note));
     };
-    driver().click("Shift");
+    driver().clickSecondTab("Overview");
     driver().type(text("watch the etcher"));
     driver().click("Sign");
     isDone("mouse", [&] { return isSigned("watch the etcher"); });
@@ -188,11 +188,13 @@ class TstConsoleJobs : public QObject {
 
   /// This test must run last, because it leaves host gamma out of service.
   void host_isTakenOut() {
-    driver().click("Hosts");
+    driver().clickSecondTab("Groups");
     driver().clickRow("Hosts", text("3"));
     driver().click("Take out for maintenance…");
     driver().submitByMouse(text("new disk"));
-    isDone("mouse", [this] { return stateOfGamma().startsWith(text("maintenance, ")); }, kHostMs);
+    isDone(
+        "mouse", [this] { return stateOfGamma().startsWith(text("maintenance, ")); }, kHostMs,
+        kActsMost + 1);  // Hosts is the second tab of Groups.
     runCommand("services resume gamma");
     QVERIFY(QTest::qWaitFor([this] { return console_->isWhole(); }, kHostMs));
     QVERIFY(until([this] { return stateOfGamma() == text("in service"); }));
@@ -221,14 +223,15 @@ class TstConsoleJobs : public QObject {
     driver().takeActionCount();
   }
 
-  void isDone(const char* way, const std::function<bool()>& is_so, int patienceMs = 30'000) {
+  void isDone(const char* way, const std::function<bool()>& is_so, int patienceMs = 30'000,
+              int maxActs = kActsMost) {
     const int acts = driver().takeActionCount();
     const bool isSo = QTest::qWaitFor(is_so, patienceMs);
     const QString job =
         QStringLiteral("%1, by %2: %3 acts").arg(text(QTest::currentTestFunction()), text(way));
     done_ += job.arg(acts);
     QVERIFY2(isSo, qPrintable(done_.last()));
-    QVERIFY2(acts > 0 && acts <= kActsMost, qPrintable(done_.last()));
+    QVERIFY2(acts > 0 && acts <= maxActs, qPrintable(done_.last()));
     begin();
   }
 
