@@ -43,6 +43,39 @@ bool are_valid(const CalendarDates& dates) {
          std::ranges::all_of(dates.clock_changes, is_change);
 }
 
+/// Warns about hours that probably do not mean what their author intended.
+void warn_about_hours(const PlantModel& model, const Family& family,
+                      std::set<std::string>& warnings) {
+  const WorkingHours hours = staffed_hours(model, family);
+  const auto crew = find_crew(model, family);
+  if (!crew && !model.calendar.crews.empty()) {
+    warnings.insert(
+        "tools that name no crew are never short of people; with several crews, give each tool its "
+        "crew");
+  }
+  if (crew && family.staffing.hours.is_set() &&
+      format_hours(family.staffing.hours) != format_hours(hours)) {
+    warnings.insert(fmt::format(
+        "{} is operated only during {}, because crew {} is absent at its other hours; to let jobs "
+        "run on, set the attendance to unattended",
+        family.name, format_hours(hours), model.calendar.crews[*crew].name));
+  }
+  if (hours.is_continuous() && !model.calendar.dates.holidays.empty() &&
+      main_hours(model).is_continuous()) {
+    warnings.insert(
+        "the holidays have no effect, because the hours are 24/7; give the shifts, such as Mon-Sun "
+        "00:00-24:00");
+  }
+  for (const WeeklyShift& shift : hours.shifts) {
+    const PlantTime length_ms = shift.end_ms - shift.start_ms;
+    if (shift.end_ms <= kCalendarDay || length_ms <= 16 * kPlantHour || length_ms == kCalendarDay)
+      continue;
+    warnings.insert(fmt::format(
+        "the hours {} have a shift of {} hours; use the 24-hour clock, such as 08:00-16:00",
+        format_hours(hours), length_ms / kPlantHour));
+  }
+}
+
 }  // namespace
 
 bool has_calendar(const PlantModel& model) {
@@ -158,6 +191,7 @@ std::vector<std::string> find_calendar_warnings(const PlantModel& model) {
   std::vector<std::string> warnings;
   if (!has_calendar(model)) return warnings;
   std::set<std::optional<std::size_t>> busy_crews;
+  std::set<std::string> hour_warnings;
   bool has_staffed_tools = false;
   for (std::size_t at = 0; at < model.families.size(); ++at) {
     const Family& family = model.families[at];
@@ -170,12 +204,14 @@ std::vector<std::string> find_calendar_warnings(const PlantModel& model) {
       continue;
     }
     has_staffed_tools = true;
+    warn_about_hours(model, family, hour_warnings);
     if (family.staffing.attendance == Attendance::kHandsOn || family.load_ms + family.unload_ms > 0)
       busy_crews.insert(find_crew(model, family));
   }
   if (!has_staffed_tools) {
     return {"the calendar has no effect, because the plant has no manual or hand-loaded tools"};
   }
+  warnings.insert(warnings.end(), hour_warnings.begin(), hour_warnings.end());
   for (std::size_t at = 0; at < model.calendar.crews.size(); ++at) {
     if (busy_crews.contains(at)) continue;
     warnings.push_back(fmt::format(

@@ -100,6 +100,17 @@ struct CalendarCells {
   std::map<std::string, Crew> crews;
 
   void read(const FlowSheet& sheet, const table::Row& row);
+  /// Returns the plant's hours. If only several crews have hours, the plant is open while any
+  /// works.
+  std::string plant_hours() const {
+    if (!hours.empty() || crews.size() < 2) return hours;
+    std::string all;
+    for (const auto& [name, crew] : crews) {
+      if (crew.hours.empty() || crew.hours == "24/7") return {};
+      all += (all.empty() ? "" : ", ") + crew.hours;
+    }
+    return all;
+  }
 };
 
 void CalendarCells::read(const FlowSheet& sheet, const table::Row& row) {
@@ -122,7 +133,12 @@ void CalendarCells::read(const FlowSheet& sheet, const table::Row& row) {
   }
   if (is_filled(Column::kHoliday) || is_filled(Column::kUntil)) {
     std::string days = read_holiday(sheet, row, Column::kHoliday);
-    if (is_filled(Column::kUntil)) days += " to " + read_holiday(sheet, row, Column::kUntil);
+    if (is_filled(Column::kUntil)) {
+      const std::string last = read_holiday(sheet, row, Column::kUntil);
+      if (!last.empty() && last < days)
+        sheet.error(row, Column::kUntil, "the last day is before the first; swap them");
+      days += " to " + last;
+    }
     append(holidays, toml_string(days));
   }
   if (!is_filled(Column::kTimeZone)) return;
@@ -177,7 +193,7 @@ FlowCalendar read_calendar(const std::vector<FlowSheet>& sheets) {
   }
   FlowCalendar calendar{.time_zone = cells.time_zone,
                         .lists_crews = columns.contains(kCrew) || columns.contains(kPeople)};
-  if (columns.contains(kHours)) calendar.keys.push_back(text_key("hours", cells.hours));
+  if (columns.contains(kHours)) calendar.keys.push_back(text_key("hours", cells.plant_hours()));
   if (columns.contains(kHoliday)) calendar.keys.push_back({"holidays", "[" + cells.holidays + "]"});
   for (const auto& [name, crew] : cells.crews) {
     calendar.crews[name] = {

@@ -146,6 +146,30 @@ class TstWorkCalendar : public QObject {
     QCOMPARE(test_sheets::convert_files(files, {}, line.text).text, line.text);
   }
 
+  void hoursThatMislead_areAWarning() {
+    const auto warns = [](const std::string& tables, const std::string& oven_keys,
+                          const char* text) {
+      const auto warnings =
+          find_calendar_warnings(line_with("[fab.calendar]\n" + tables, oven_keys).value().model);
+      return std::ranges::any_of(warnings,
+                                 [text](const std::string& each) { return each.contains(text); });
+    };
+    QVERIFY(warns("hours = 'Mon-Fri 8:00-4:00'", "", "a shift of 20 hours"));
+    QVERIFY(!warns("hours = 'Mon-Fri 18:00-06:00'", "", "a shift of"));
+    QVERIFY(warns("holidays = ['2027-01-05']", "", "holidays have no effect"));
+    const std::string crew = "hours = 'Mon-Fri 08:00-16:00'\n[[fab.crews]]\nname = 'A'\npeople = 1";
+    QVERIFY(warns(crew, "hours = '24/7'", "crew A is absent"));
+    QVERIFY(!warns(crew, "hours = 'Mon 08:00-12:00'", "crew A is absent"));
+  }
+
+  void severalCrews_openThePlantOnlyDuringTheirHours() {
+    const test_sheets::SheetOutcome line = test_sheets::convert_files(
+        {{"routes.csv", kCalendarRoutes},
+         {"calendar.csv", "Crew,Hours,People\nDay,Mon 06:00-14:00,2\nLate,Mon 14:00-22:00,1\n"}});
+    VERIFY_CONVERTED(line);
+    QCOMPARE(format_hours(main_hours(line.model)), "Mon 06:00-14:00, Mon 14:00-22:00");
+  }
+
   void jobLongerThanAnyShift_isAWarning() {
     const std::string hours = "[fab.calendar]\nhours = 'Mon-Fri 08:00-16:00'";
     QCOMPARE(find_calendar_warnings(line_with(hours).value().model).size(), 1U);
