@@ -2,7 +2,7 @@
 # What a host of a plant needs (deploy/package): the daemon, every service, simulated stations, `cohort`,
 # and how systemd runs them. The console is a package of its own: most hosts have no display.
 set(programs cohortd cohort cohort-station cohort-secs cohort-plan cohort-sensors cohort-news cohort-alarms cohort-charts
-    cohort-clock cohort-operators cohort-mes-gateway cohort-history-gateway cohort-mqtt-gateway
+    cohort-clock cohort-operators cohort-mes-gateway cohort-history-gateway cohort-mqtt-gateway cohort-terminal-gateway
     cohort-alarm-notification cohort-history-forwarding cohort-recorder cohort-remote-execution cohort-scheduling
     cohort-emulsion cohort-processing cohort-transport cohort-workstation-gateway cohort-demo cohort-check)
 add_custom_target(host-programs DEPENDS ${programs} cohort-console development)  # cpack takes all or nothing

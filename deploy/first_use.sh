@@ -9,4 +9,4 @@ programs=$project/build/$preset/bin
 build=("$project/deploy/build" --preset "$preset" plant)
 
 # Succeeds if the plant file $1 names a gateway other than the browser terminal's. They take long to build, and few plants run them.
-needs_gateways() { grep -qsE -- '(history|mqtt|workstation)-gateway|alarm-notification|history-forwarding' "$1"; }
+needs_gateways() { grep -qsE -- '(mes|history|mqtt|workstation)-gateway|alarm-notification|history-forwarding' "$1"; }

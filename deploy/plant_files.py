@@ -13,7 +13,7 @@ from pathlib import Path
 from remote_host import CONFIG, DATA, PLANT, DeployError, Host, LocalHost, Table, report_error
 
 #: The service that reads each [gateways.*] table.
-GATEWAY_SERVICES = {"mes": "mes-gateway", "history": "history-gateway", "mqtt": "mqtt-gateway",
+GATEWAY_SERVICES = {"mes": "mes-gateway", "history": "history-gateway", "mqtt": "mqtt-gateway", "terminal": "terminal-gateway",
                     "notification": "alarm-notification", "forwarding": "history-forwarding"}
 #: Gateway keys that name a file, in addition to those that end in "_file".
 FILE_KEYS = ("accounts", "authority", "certificate", "key")

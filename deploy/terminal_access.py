@@ -1,5 +1,6 @@
 """Carries out `cohort plant terminal --open`: gives the browser terminal a certificate and a network address (docs/guide/terminal.md)."""
 import argparse
+import contextlib
 import ipaddress
 import json
 import os
@@ -15,9 +16,10 @@ from pathlib import Path
 #: iPadOS rejects a server certificate that is valid for more than 825 days.
 CERTIFICATE_DAYS = 820
 AUTHORITY_DAYS = 7300
+DEFAULT_PORT = 7440
 NEW_KEY = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes"]
 HOST_NAME = re.compile(r"([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)*[a-z]([a-z0-9-]{0,61}[a-z0-9])?")
-TABLE = re.compile(r"(?ms)^\[gateways\.mes\][^\n]*\n(.*?)(?=^\s*\[|\Z)")
+TABLE = re.compile(r"(?ms)^\[gateways\.terminal\][^\n]*\n(.*?)(?=^\s*\[|\Z)")
 TRUST_STEPS = """A new authority was created. Copy {authority} to each terminal, and trust it once:
   Windows   open the file; Install Certificate; Local Machine; Trusted Root Certification Authorities
   Android   Settings; search for "CA certificate"; install the file
@@ -98,21 +100,19 @@ def take_certificate(certificate: Path, key: Path, work: Path, names: list[str])
 
 
 def with_settings(text: str, settings: dict[str, object]) -> str:
-    """Returns the plant file with these keys set in [gateways.mes], and everything else unchanged."""
-    table = TABLE.search(text)
+    """Returns the plant file with these keys set in [gateways.terminal], and everything else unchanged."""
     expected = tomllib.loads(text)
-    if table:
+    expected.setdefault("gateways", {}).setdefault("terminal", {}).update(settings)
+    if not TABLE.search(text):
+        text += "\n[gateways.terminal]\n"
+    if table := TABLE.search(text):
         body = "".join(line for line in table[1].splitlines(keepends=True) if line.split("=")[0].strip() not in settings)
         lines = "".join(f"{key} = {json.dumps(value, ensure_ascii=False)}\n" for key, value in settings.items())
         edited = text[:table.start(1)] + lines + body + text[table.end(1):]
-        expected["gateways"]["mes"].update(settings)
-        try:
+        with contextlib.suppress(tomllib.TOMLDecodeError):
             if tomllib.loads(edited) == expected:
                 return edited
-        except tomllib.TOMLDecodeError:
-            pass
-    raise Refused("cannot edit the plant file: it needs the service mes-gateway, and a table [gateways.mes] with one key per line; "
-                  "see docs/guide/terminal.md")
+    raise Refused("cannot edit the plant file: write its terminal settings as a table [gateways.terminal], with one key per line")
 
 
 def install(source: Path, target: Path, mode: int, owner: os.stat_result) -> None:
@@ -132,7 +132,7 @@ def open_terminal(options: argparse.Namespace) -> dict[str, str]:
     plant = tomllib.loads(text)
     folder = file.with_name(plant["plant"]["name"] + "-terminal")
     address = "::" if any(":" in name for name in names) else "0.0.0.0"
-    edited = with_settings(text, {"terminal": True, "address": address, "host_names": names,
+    edited = with_settings(text, {"address": address, "host_names": names,
                                   "certificate": f"{folder.name}/certificate.pem", "key": f"{folder.name}/key.pem"})
     # The gateway runs as the owner of the plant's data.
     data = file.parent / plant["plant"]["data_directory"]
@@ -154,12 +154,13 @@ def open_terminal(options: argparse.Namespace) -> dict[str, str]:
         (work / "plant").write_text(edited, encoding="utf-8")
         install(work / "plant", file, file.stat().st_mode & 0o777, file.stat())
     host = f"[{names[0]}]" if ":" in names[0] else names[0]
-    result = {"address": f"https://{host}:{plant['gateways']['mes']['port']}/t/"}
+    port = plant.get("gateways", {}).get("terminal", {}).get("port", DEFAULT_PORT)
+    result = {"address": f"https://{host}:{port}/t/"}
     advice = []
     if len(plant["sites"]) > 1:
         advice.append("Send the changed files to the hosts: cohort-hosts PLANT configure")
-    elif not plant["gateways"]["mes"].get("terminal"):
-        advice.append("Restart the plant to turn the terminal on.")
+    if not any(service["name"] == "terminal-gateway" for service in plant["services"]):
+        advice.append("To turn the terminal on, add the service terminal-gateway to the plant file, and restart the plant.")
     if not options.certificate:
         result["authority"] = str(folder / "authority.crt")
         fingerprint = openssl("x509", "-in", result["authority"], "-noout", "-fingerprint", "-sha256").replace("sha256 Fingerprint=", "SHA-256 fingerprint: ")

@@ -33,6 +33,7 @@ constexpr std::array kServiceNames = {"news",
                                       "alarm-notification",
                                       "history-forwarding",
                                       "history-gateway",
+                                      "terminal-gateway",
                                       "clock",
                                       kWorkstationGateway};
 /// What a Unix socket's address holds, without its end (sockaddr_un).

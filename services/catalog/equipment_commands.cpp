@@ -22,7 +22,7 @@ void describe_station_states(Table& table) {
                    .target = Target::kStation,
                    .roles = kOperatorOrMaintainer,
                    .title = "Log {station} down",
-                   .effect = "No lots will be dispatched to the station until it is returned to "
+                   .effect = "No lots will be dispatched to the tool until it is returned to "
                              "production.",
                    .fields = {station_field(),
                               choice_field("state", "STATE", "Type", "type of downtime",
@@ -36,7 +36,7 @@ void describe_station_states(Table& table) {
                    .target = Target::kStation,
                    .roles = kOperatorOrMaintainer,
                    .title = "Return {station} to production",
-                   .effect = "The station can accept lots immediately.",
+                   .effect = "The tool can accept lots immediately.",
                    .fields = {station_field(), optional_reason_field()},
                    .presets = {{"state", "standby"}},
                    .command_line = Form::kNone,
@@ -120,8 +120,8 @@ void describe_carriers(Table& table) {
        .target = Target::kStation,
        .roles = Role::kOperator,
        .summary = "Accept or reject a carrier with an unexpected ID or slot map at a load port",
-       .title = "Accept or reject a carrier at {station}",
-       .effect = "Check the carrier's ID and wafers at the load port first.",
+       .title = "Accept or reject a box at {station}",
+       .effect = "Check the box's ID and wafers at the load port first.",
        .done = "decision about carrier {carrier} sent to station {station}",
        .fields = {station_field(),
                   name_field("carrier", "CARRIER", "Carrier", "carrier ID", Target::kNone),

@@ -108,7 +108,7 @@ std::string FailureStory::failover_text(const HostNamer& host) const {
     const char* const outcome = job.is_completed ? "; the job has completed"
                                 : job.is_over    ? "; the lot was held"
                                                  : "";
-    texts.push_back(fmt::format("Host {} took over the job for {} at {}, after {}{}",
+    texts.push_back(fmt::format("Host {} took over the job for lot {} on tool {}, after {}{}",
                                 host(job.successor), job.lots, job.station,
                                 story_duration(job.at_ms - facts_.failed_ms), outcome));
   }

@@ -51,7 +51,7 @@ void describe_start(Table& table) {
        .roles = Role::kOperator,
        .summary = "Start lots of a product now",
        .title = "Start lots of {product}",
-       .effect = "New lots are queued for their first step.",
+       .effect = "New lots are queued for their first op.",
        .done = "started:",
        .fields =
            {name_field("product", "PRODUCT", "Product", "the product, for example Pa",
@@ -130,7 +130,7 @@ void describe_holds(Table& table) {
        .roles = Role::kOperator,
        .summary = "Put a lot on hold before its next step",
        .title = "Hold lot {lot}",
-       .effect = "Any running step will finish. The next step will not start until the hold is "
+       .effect = "Any running op will finish. The next op will not start until the hold is "
                  "released.",
        .done = "hold done: {lot}",
        .fields = {lot_field(), reason_field(),
@@ -245,7 +245,7 @@ void describe_route_changes(Table& table) {
        .roles = Role::kEngineer,
        .summary = "Rework a lot, starting at the given step",
        .title = "Rework lot {lot}",
-       .effect = "The lot will repeat its route from the selected step.",
+       .effect = "The lot will repeat its route from the selected op.",
        .done = "rework done: {lot}",
        .fields = {lot_field(),
                   checked_by_service(step_field(
@@ -291,7 +291,7 @@ void describe_route_update(Table& table) {
        .feature = feature::kOperationIdentity,
        .summary = "Move all lots to the same place in the current version of their route",
        .title = "Move all lots to the current route versions",
-       .effect = "Lots will run the operations that were inserted ahead of them. A lot stays on "
+       .effect = "Lots will run the ops that were inserted ahead of them. A lot stays on "
                  "its version if its place is unclear.",
        .done = "routes updated",
        .fields =
@@ -368,7 +368,7 @@ void describe_dispatch_controls(Table& table) {
                    .roles = Role::kOperator,
                    .summary = "Set a lot's priority or due time",
                    .title = "Change priority of lot {lot}",
-                   .effect = "Hot lots are dispatched before normal lots at every step.",
+                   .effect = "Hot lots are dispatched before normal lots at every op.",
                    .done = "expedite done: {lot}",
                    .fields = {lot_field(), priority_field(Presence::kAnyOf),
                               advanced(with_hint({"due_in_ms", "--due-in", "Due in",
@@ -399,7 +399,7 @@ void describe_dispatch_controls(Table& table) {
        .roles = Role::kEngineer,
        .summary = "Set the dispatch rule that stations use to pick their next lot",
        .title = "Set the dispatch rule",
-       .effect = "The rule applies to all stations, from their next job.",
+       .effect = "The rule applies to all tools, from their next job.",
        .done = "dispatch rule: {policy}",
        .fields = {checked_by_service(choice_field(
            "policy", "RULE", "Rule",
@@ -422,8 +422,8 @@ void describe_step_overrides(Table& table) {
        .roles = Role::kEngineer,
        .feature = feature::kProcessRules,
        .summary = "Skip the next step of an idle lot",
-       .title = "Skip a step of lot {lot}",
-       .effect = "The lot's history will show the step as skipped.",
+       .title = "Skip an op of lot {lot}",
+       .effect = "The lot's history will show the op as skipped.",
        .done = "skip-step done: {lot}",
        .fields = {lot_field(), step_field("Step", "the step to skip; must be the lot's next step"),
                   operation_field(), reason_field()},
@@ -452,7 +452,7 @@ void describe_step_overrides(Table& table) {
                    .feature = feature::kProcessRules,
                    .summary = "Set or clear the tool that must run one step of a lot",
                    .title = "Change the dedication of lot {lot}",
-                   .effect = "A dedicated step waits for its tool, even if other tools are free.",
+                   .effect = "A dedicated op waits for its tool, even if other tools are free.",
                    .done = "dedicate done: {lot}",
                    .fields = {lot_field(),
                               step,

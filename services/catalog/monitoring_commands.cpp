@@ -164,7 +164,7 @@ void describe_limits(Table& table) {
 
 void describe_references(Table& table) {
   // Imported runs can have stations and recipes that the plant model lacks, so these are texts.
-  const Field station{"station",      "STATION",        "Station",
+  const Field station{"station",      "STATION",        "Tool",
                       "station name", FieldType::kText, Presence::kRequired};
   table.push_back(
       {.name = "history save-reference",
@@ -174,7 +174,7 @@ void describe_references(Table& table) {
        .feature = feature::kLongHistory,
        .summary = "Save known good runs as a recipe's baseline for run comparisons",
        .title = "Save a reference set",
-       .effect = "The recipe's runs at this station will be compared with these runs. An earlier "
+       .effect = "The recipe's runs at this tool will be compared with these runs. An earlier "
                  "reference set is replaced.",
        .done = "saved a reference set for {station}; see cohort history references",
        .fields = {station,
@@ -197,7 +197,7 @@ void describe_references(Table& table) {
        .feature = feature::kLongHistory,
        .summary = "Remove a recipe's reference set",
        .title = "Remove a reference set",
-       .effect = "The recipe's runs at this station will be compared with an automatic baseline.",
+       .effect = "The recipe's runs at this tool will be compared with an automatic baseline.",
        .done = "removed a reference set of {station}",
        .fields = {station,
                   {"recipe", "--recipe", "Recipe", "recipe (default: the runs without a recipe)"},
@@ -220,7 +220,7 @@ void describe_notes(Table& table) {
                    Presence::kRequired},
                   {"sensor", "--sensor", "Sensor", "sensor to annotate", FieldType::kName,
                    Presence::kOptional, Target::kSensor},
-                  {"station", "--station", "Station", "station to annotate", FieldType::kName,
+                  {"station", "--station", "Tool", "station to annotate", FieldType::kName,
                    Presence::kOptional, Target::kStation},
                   {"from_ns", "--from", "From", "start time (default: now)", FieldType::kTime},
                   {"to_ns", "--to", "To", "end time (default: the start time)", FieldType::kTime}},

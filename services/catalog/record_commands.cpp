@@ -26,7 +26,7 @@ void describe_correction(Table& table) {
        .roles = Role::kEngineer,
        .feature = feature::kLotRecords,
        .summary = "Correct the values, materials, mask, tool or times of a recorded step",
-       .title = "Correct a step of lot {lot}",
+       .title = "Correct an op of lot {lot}",
        .effect = "The old entry stays in the history. The correction can hold the lot, but never "
                  "releases it.",
        .done = "corrected: {lot}",

@@ -77,7 +77,7 @@ void describe_track_out(Table& table) {
        .approval_feature = feature::kPastRestrictions,
        .summary = "Complete a tracked-in step, and record its measurements",
        .title = "Track out lot {lot}",
-       .effect = "The step is recorded as done. A value outside its limits holds the lot.",
+       .effect = "The op is recorded as done. A value outside its limits holds the lot.",
        .done = "tracked out: {lot}",
        .fields = {tracked_lot_field(),
                   step_field("Step", "the completed step"),
@@ -108,7 +108,7 @@ void describe_tracking_corrections(Table& table) {
        .roles = Role::kOperator,
        .feature = feature::kManualJobs,
        .summary = "Abort a running job at a connected tool, or end a tracked-in step",
-       .title = "Abort the step of lot {lot}",
+       .title = "Abort the op of lot {lot}",
        .effect = "The lot is held for a decision, unless its processing had not started.",
        .done = "aborted: {lot}",
        .fields = {tracked_lot_field(),
@@ -129,7 +129,7 @@ void describe_tracking_corrections(Table& table) {
        .feature = feature::kManualJobs,
        .summary = "Void a lot's last track-out, if the step was not completed",
        .title = "Undo the track-out of lot {lot}",
-       .effect = "The step's record is marked as void. The lot is held until it is tracked out "
+       .effect = "The op's record is marked as void. The lot is held until it is tracked out "
                  "again or resolved.",
        .done = "track-out undone: {lot}",
        .fields = {tracked_lot_field(), step_field("Step", "the step that was tracked out"),

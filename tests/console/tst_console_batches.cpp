@@ -325,7 +325,7 @@ class TstConsoleBatches : public QObject {
     details.history.back().quantities = {
         {.name = "cd", .low = 8.0, .high = 10.0, .values = {{"W1", 1, 7}, {"W2", 2, 9}}}};
     emit bench.source.answered({bench.source.questions.last().number, {}, details});
-    const SortedIndexModel& values = *named<DataTable>(bench.window, "Values of the step")->rows();
+    const SortedIndexModel& values = *named<DataTable>(bench.window, "Values of the op")->rows();
     QCOMPARE(values.rowCount(), 2);
     QVERIFY(values.cellAt(0, 3).mark != CellMark::kNone &&
             values.cellAt(1, 3).mark == CellMark::kNone);

@@ -372,7 +372,7 @@ class TstConsoleCommands : public QObject {
 
   void moreMenu_opensTheOtherCommands() {
     for (const auto& [screen, target, item, title] :
-         {std::array{"lots", "A-1", "Skip a step…", "Skip a step of lot A-1"},
+         {std::array{"lots", "A-1", "Skip an op…", "Skip an op of lot A-1"},
           std::array{"overview", "ETC1", "Sign off PM…", "Sign off PM on ETC1"},
           std::array{"overview", "VEH1", "Set the integration level…",
                      "Set the integration level of VEH1"},

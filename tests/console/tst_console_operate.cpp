@@ -361,7 +361,7 @@ class TstConsoleOperate : public QObject {
     terminal.lot.missed_plan_ms = 180 * kMinuteMs;
     terminal.putInProcess();
     terminal.enter("L");
-    QVERIFY(terminal.hands.says("This step is planned for") && !terminal.hands.canTap("Track out"));
+    QVERIFY(terminal.hands.says("This op is planned for") && !terminal.hands.canTap("Track out"));
     terminal.hands.tap("Now");
     terminal.hands.tap("Track out");
     QVERIFY(terminal.sent("at").ends_with('Z'));

@@ -19,7 +19,7 @@ ROOT = Path(__file__).resolve().parents[2]
 AS_ROOT = [] if os.geteuid() == 0 else ["sudo", "-n"]
 RELEASES = ("0.1", "0.2", "0.3", "0.4")
 #: The plant simulator's lower seeds are for tests and debugging, or lack some features (tests/plant_sim/scenario.h).
-FIRST_PLANT_SEED = 74_500_001
+FIRST_PLANT_SEED = 83_500_001
 #: The lower seeds of the history model run with the unit tests.
 FIRST_HISTORY_SEED = 6
 

@@ -61,6 +61,8 @@ ARGUMENT_CASES = {
     # The plant has three sites, so nothing can be installed on this machine. tests/deploy/run installs a plant.
     "cohort plant install --backup-to": [Case("cohort plant install {tests}/../deploy/config/minifab.toml --backup-to {path}",
                                               NOT_A_FOLDER | dict.fromkeys(("folder", "missing"), "installing"))],
+    "cohort plant terminal --certificate": [Case("cohort --config {plant} plant terminal --open localhost --certificate {path} --key {plant}")],
+    "cohort plant terminal --key": [Case("cohort --config {plant} plant terminal --open localhost --certificate {plant} --key {path}")],
     "cohort plant backup FOLDER": [Case("cohort --config {plant} plant backup {path}", OUTPUT_FOLDER, 1)],
     "cohort plant restore FOLDER": [Case("cohort --config {plant} plant restore {path}", dict.fromkeys(INPUT, "no backup"), 1)],
     "cohort tool learn --messages": [Case("cohort tool learn --port {tool_port} --messages {path}",

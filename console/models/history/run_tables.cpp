@@ -60,7 +60,8 @@ QList<TableRow> runRows(const RunComparison& comparison, const ComparedSensor& s
   for (const RunInfo& run : comparison.runs) {
     const qlonglong index = rows.size();
     const QList<Cell> cells{
-        cellOf(index == 0 ? tr("%1 (this run)").arg(run.name) : run.name, index), cellOf(run.lots),
+        cellOf(index == 0 ? tr("This run") : tr("Baseline %1").arg(index), index),
+        cellOf(run.lots.isEmpty() ? run.name : run.lots),
         cellOf(dateTimeText(run.span.fromNs / kNsPerMs, zone), run.span.fromNs)};
     rows.append({QString::number(index), cells + runValueCells(sensor.values.value(index))});
   }

@@ -47,12 +47,6 @@ struct RouteStep {
   bool operator==(const RouteStep&) const = default;
 };
 
-/// Names the step's work: "coat", or "coat (1090)" if it has an operation label.
-inline QString workTitle(const RouteStep& step) {
-  return step.operation.isEmpty() ? step.recipe
-                                  : QStringLiteral("%1 (%2)").arg(step.recipe, step.operation);
-}
-
 struct FabRoute {
   QString name;
   QList<RouteStep> steps;  ///< Index 0 is step 1.

@@ -61,7 +61,7 @@ QString kindText(const Lot& lot) {
   QStringList parts{tr("Product %1").arg(lot.product)};
   if (priorityText(lot) == lot.priority && !lot.priority.isEmpty()) parts += lot.priority;
   if (!lot.parent.isEmpty()) parts += tr("split from %1").arg(lot.parent);
-  if (!lot.route.isEmpty()) parts += tr("on %1").arg(lot.route);
+  if (!lot.route.isEmpty()) parts += tr("on an earlier route version");
   return parts.join(QStringLiteral(", "));
 }
 

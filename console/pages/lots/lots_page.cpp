@@ -147,7 +147,7 @@ void LotsPage::makeSummary() {
 QWidget* LotsPage::makeStations() {
   stations_ = new QStackedWidget(tabs_);
   gantt_ = new StationGantt(stations_);
-  planTable_ = new DataTable(&plan_, tr("Station jobs"), stations_);
+  planTable_ = new DataTable(&plan_, tr("Tool jobs"), stations_);
   planTable_->setEmptyText(tr("No past or planned jobs."));
   stations_->addWidget(gantt_);
   stations_->addWidget(planTable_);

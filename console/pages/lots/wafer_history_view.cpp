@@ -15,7 +15,7 @@ WaferHistoryView::WaferHistoryView(QWidget* parent)
       values_(waferValueColumns()),
       entryTable_(new DataTable(&entries_, tr("Wafer history"), this)),
       entry_(new Label(this)),
-      valueTable_(new DataTable(&values_, tr("Values of the step"), this)) {
+      valueTable_(new DataTable(&values_, tr("Values of the op"), this)) {
   auto* const box = new QVBoxLayout(this);
   box->setContentsMargins(0, 0, 0, 0);
   box->setSpacing(kGap);

@@ -29,6 +29,15 @@ std::string structureOf(const std::vector<operate::Grid>& grids) {
   return structure;
 }
 
+/// Sets a button's font. A narrow window gets a smaller one, so that the row of actions fits.
+void fitButtonFont(TouchButton* button, int panelWidth) {
+  constexpr int kMinFullWidth = 760;
+  const bool isPrimary = button->font().bold();
+  const QFont font =
+      touchFont((isPrimary ? 22 : 18) - (panelWidth < kMinFullWidth ? 5 : 0), isPrimary);
+  if (button->font().pixelSize() != font.pixelSize()) button->setFont(font);
+}
+
 void showControl(const Control& control, QWidget* widget) {
   const QString text = toQString(control.text);
   widget->setAccessibleName(toQString(control.name));
@@ -102,8 +111,19 @@ void ControlPanel::rebuild(const std::vector<operate::Grid>& grids) {
       column += control.span;
     }
   }
+  fitFonts();
   layout()->addWidget(content_);
   content_->show();
+}
+
+void ControlPanel::resizeEvent(QResizeEvent*) {
+  fitFonts();
+}
+
+void ControlPanel::fitFonts() {
+  for (QWidget* const widget : std::as_const(widgets_)) {
+    if (auto* const button = dynamic_cast<TouchButton*>(widget)) fitButtonFont(button, width());
+  }
 }
 
 QWidget* ControlPanel::makeWidget(const Control& control) {

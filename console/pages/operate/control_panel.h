@@ -30,7 +30,11 @@ class ControlPanel : public QWidget {
   /// Emitted when the field that had the cursor is gone.
   void focusReleased();
 
+ protected:
+  void resizeEvent(QResizeEvent* event) override;
+
  private:
+  void fitFonts();
   void rebuild(const std::vector<operate::Grid>& grids);
   QWidget* makeWidget(const operate::Control& control);
   QWidget* makeField(const operate::Control& control);

@@ -194,9 +194,9 @@ QList<Binding> OperatePage::keys() {
     return Binding{title(), QKeySequence(QString::fromLatin1(name)), what,
                    [this, name] { actions_->pressKey(name); }};
   };
-  return {key("F2", tr("Abort the step")),
+  return {key("F2", tr("Abort the op")),
           key("F3", tr("Undo the last track-out")),
-          key("F4", tr("Mark an undone or aborted step as not done")),
+          key("F4", tr("Mark an undone or aborted op as not done")),
           key("F5", tr("Send a command again that had no reply")),
           key("F6", tr("Report a problem")),
           key("F7", tr("Track in")),

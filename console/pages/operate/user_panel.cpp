@@ -82,7 +82,7 @@ void UserPanel::begin() {
   isWaiting_ = false;
   notice_->setText(
       state_->person.hasUsers
-          ? tr("The lot history records the user of each step.")
+          ? tr("The lot history records the user of each op.")
           : tr("This plant has no users, so your name is recorded without a password."));
   name_->clear();
   password_->clear();

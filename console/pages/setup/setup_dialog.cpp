@@ -156,6 +156,11 @@ void SetupDialog::setPhase(Phase phase, const QString& status) {
   close_->setText(phase == Phase::kDone ? tr("Close") : tr("Cancel"));
   close_->setEnabled(phase != Phase::kRunning);
   status_->setText(isBusy ? tr("Working…") : status.isEmpty() ? missing() : status);
+  for (qsizetype at = 0; at < task_.fields.size() && status_->text().isEmpty(); ++at) {
+    if (task_.fields.at(at).kind != SetupKind::kNewFile || !QFile::exists(value(at))) continue;
+    status_->setText(tr("This file exists, and will be replaced."));
+    if (task_.preview.isEmpty()) proceed_->setText(tr("Replace"));
+  }
 }
 
 void SetupDialog::reject() {

@@ -18,12 +18,13 @@ SetupField conversionOptions() {
           tr("optional, such as --column routes.Tool=Machine")};
 }
 
-QList<SetupTask> inputTasks(const QString& plantFile) {
+QList<SetupTask> inputTasks(const QString& plantFile, bool hasUsers) {
   using enum SetupField::Kind;
   SetupTask sheets{
       QStringLiteral("sheets"),
       tr("Apply edited sheets"),
-      tr("Nothing changes until you have seen the preview and click Apply."),
+      tr("Nothing changes until you have seen the preview and click Apply. If it leaves lots on an "
+         "earlier route, press Ctrl+K afterwards and type \"current route\"."),
       tr("Apply"),
       {{kSheets, tr("Sheets"), QFile::symLinkTarget(sheetsLinkOf(plantFile))}, conversionOptions()},
       {{"plant convert --sheets={0} --output={plant} --dry-run {1}"},
@@ -45,7 +46,9 @@ QList<SetupTask> inputTasks(const QString& plantFile) {
            tr("The first user must be an admin. From then on, everybody must log in (Ctrl+L)."),
            tr("Add user"),
            {{kText, tr("User name")},
-            {kChoice, tr("Role"), QStringLiteral("operator engineer maintainer viewer admin")},
+            {kChoice, tr("Role"),
+             hasUsers ? QStringLiteral("operator engineer maintainer viewer admin")
+                      : QStringLiteral("admin")},
             {kPassword, tr("Password")},
             {kPassword, tr("Password again")}},
            {},
@@ -77,7 +80,7 @@ QList<SetupTask> outputTasks(const QString& lot) {
              tr("Export lot history"),
              tr("Writes a .csv, .jsonl or .parquet table."),
              tr("Export"),
-             {{kChoice, tr("One row for each of the"), QStringLiteral("values steps lots events")},
+             {{kChoice, tr("One row for each of the"), QStringLiteral("steps values lots events")},
               {kText, tr("From"), {}, tr("optional: a date, or 30d")},
               file(QStringLiteral("lots-%1.csv").arg(QDate::currentDate().toString(Qt::ISODate)))},
              {},
@@ -94,8 +97,8 @@ QList<SetupTask> outputTasks(const QString& lot) {
 
 }  // namespace
 
-QList<SetupTask> setupTasks(const QString& plantFile, const QString& lot) {
-  QList<SetupTask> tasks = inputTasks(plantFile) + outputTasks(lot);
+QList<SetupTask> setupTasks(const QString& plantFile, const QString& lot, bool hasUsers) {
+  QList<SetupTask> tasks = inputTasks(plantFile, hasUsers) + outputTasks(lot);
   for (SetupTask& task : tasks) task.plantFile = plantFile;
   return tasks;
 }

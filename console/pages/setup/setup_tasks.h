@@ -36,7 +36,7 @@ struct SetupTask {
 };
 
 /// Returns the tasks of the Set-up menu. `lot` is the lot to suggest, and may be empty.
-QList<SetupTask> setupTasks(const QString& plantFile, const QString& lot);
+QList<SetupTask> setupTasks(const QString& plantFile, const QString& lot, bool hasUsers = true);
 /// Returns the task that converts `sheets` to the plant file in its second field.
 SetupTask newLineTask(const QString& sheets, const QString& plantFile);
 

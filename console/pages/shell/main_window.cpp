@@ -224,7 +224,8 @@ void MainWindow::makeSetupMenu() {
 void MainWindow::openSetup(const QString& id) {
   const PersonInfo& person = snapshot_.state->person;
   const QString lot = page(QStringLiteral("lots"))->selectedId();
-  for (const SetupTask& task : setupTasks(first_->plantFile_, lot)) {
+  for (const SetupTask& task :
+       setupTasks(first_->plantFile_, lot, snapshot_.state->person.hasUsers)) {
     if (task.id != id) continue;
     // The commands use the host's session, which outlives the lock of an unattended console.
     const QString refusal = first_->plantFile_.isEmpty() ? tr("Set-up needs a live plant.")

@@ -76,7 +76,7 @@ StationPane::StationPane(quint64 firstQueryId, QWidget* parent)
       whatIf_(new WhatIfView(this)),
       day_(new DayLane(this)),
       dayText_(new Label(this)),
-      alarms_(new DataTable(&alarmRows_, tr("Station alarms"), this)),
+      alarms_(new DataTable(&alarmRows_, tr("Tool alarms"), this)),
       sensors_(new SensorTrends(this)) {
   setAccessibleName(tr("Tool"));
   content()->addWidget(whatIf_);

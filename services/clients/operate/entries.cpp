@@ -112,12 +112,12 @@ StepEnd TrackOutEntries::end(const LotStep& step, const Clock& clock) const {
   if (typed.empty() && !minutes_ago) {
     if (step.missed_plan_ms) {
       return {.problem =
-                  fmt::format("This step is planned for {}, and was tracked in at {}. If it "
+                  fmt::format("This op is planned for {}, and was tracked in at {}. If it "
                               "is complete, tap when it ended.",
                               duration_text(*step.missed_plan_ms), clock.format(step.started_ms))};
     }
     // After an abort, the plant does not know when the step ended.
-    return {.problem = step.job || step.ended_ms ? "" : "Tap when the step ended."};
+    return {.problem = step.job || step.ended_ms ? "" : "Tap when the op ended."};
   }
   if (minutes_ago == 0 && step.job && !step.ended_ms && !step.missed_plan_ms) return {};
   std::int64_t end_ms = clock.now_ms - (minutes_ago.value_or(0) * kMsPerMinute);

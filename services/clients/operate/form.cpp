@@ -176,7 +176,7 @@ void Form::add_port_and_traveler_buttons(const LotStep& lot) {
   if (!lot.needs_traveler_check) return;
   add_grid(1);
   add_choice(fmt::format("Traveler of {} checked", lot.lot),
-             fmt::format("The traveler of {} shows {} as the first step not yet done", lot.lot,
+             fmt::format("The traveler of {} shows {} as the first op not yet done", lot.lot,
                          step_name(position_of(lot))),
              std::ranges::count(entries.checked_travelers, lot.lot) > 0, [&entries, &lot] {
                if (std::erase(entries.checked_travelers, lot.lot) == 0)
@@ -330,7 +330,7 @@ void Form::add_end_time(TrackOutEntries& entries) {
     });
   };
   add_grid(kColumns);
-  add({.kind = Kind::kHeading, .text = "Step ended"});
+  add({.kind = Kind::kHeading, .text = "Op ended"});
   if (lot.ended_ms) {
     const std::string time = session_.environment_.clock.format(*lot.ended_ms);
     add_time("As recorded", std::nullopt).text += "\n" + time;

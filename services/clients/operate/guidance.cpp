@@ -10,8 +10,8 @@ namespace {
 /// Says how to continue with a lot that is held after an undo or abort.
 std::string unresolved_advice(const LotStep& lot) {
   return lot.ended_ms
-             ? "Correct the entries and tap Track out, or tap Not done if the step never ran."
-             : "Tap Track out only if the step was completed, or Not done to run it again.";
+             ? "Correct the entries and tap Track out, or tap Not done if the op never ran."
+             : "Tap Track out only if the op was completed, or Not done to run it again.";
 }
 
 Message advice_with_warnings(const std::string& warnings, const std::string& advice) {
@@ -137,11 +137,11 @@ Message Session::track_out_guidance(const TrackOutEntries& entries,
   const Clock& clock = environment_.clock;
   const StepEnd end = entries.end(lot, clock);
   std::string warnings;
-  std::string next = "Tap Track out when the step is complete.";
+  std::string next = "Tap Track out when the op is complete.";
   if (lot.job && !state_.station_name.empty() && lot.job->station != state_.station_name) {
     warnings = fmt::format("{} has not been tracked out of {}.", lot.lot, lot.job->station);
-    next = clock.origin_ms ? "If the step is done, tap when it ended, then Track out."
-                           : "If the step is done, tap Track out.";
+    next = clock.origin_ms ? "If the op is done, tap when it ended, then Track out."
+                           : "If the op is done, tap Track out.";
   }
   if (const int violations = entries.values.count_violations(); violations > 0) {
     warnings = join_sentences(warnings,

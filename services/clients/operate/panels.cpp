@@ -97,11 +97,11 @@ void Form::add_panel() {
   if (kind != Panel::Kind::kHold) return add_correction_panel(*lot);
   add_reason(
       "Hold lot " + lot->lot,
-      "A running step can still be tracked out. No further step starts until the hold is released.",
+      "A running op can still be tracked out. No further op starts until the hold is released.",
       {"Visual defect", "Process deviation", "Question for an engineer"});
   add_confirm_button(
       "Hold", {std::string(command::kHold), {{"lot", lot->lot}}},
-      fmt::format("Lot {} is on hold{}.", lot->lot, lot->job ? " after this step" : ""));
+      fmt::format("Lot {} is on hold{}.", lot->lot, lot->job ? " after this op" : ""));
 }
 
 void Form::add_problem_choices() {
@@ -175,8 +175,8 @@ void Form::add_correction_panel(const LotStep& lot) {
     const std::string what =
         fmt::format("the track-out of {} from {}", lot.lot, step_name(undoable_step(lot)));
     add_reason("Undo " + what,
-               "The step's record is marked as void. The lot is held until you track it out again, "
-               "or mark the step as not done.",
+               "The op's record is marked as void. The lot is held until you track it out again, "
+               "or mark the op as not done.",
                {"Wrong lot", "Wrong value", "Tracked out too early"});
     add_confirm_button("Undo track-out",
                        {std::string(command::kUndo),
@@ -184,7 +184,7 @@ void Form::add_correction_panel(const LotStep& lot) {
                        fmt::format("Undid {}.", what));
   } else {
     add_reason(fmt::format("Mark {} as not done", step),
-               "The lot returns to the queue, and the whole step runs again. Check the wafers "
+               "The lot returns to the queue, and the whole op runs again. Check the wafers "
                "first. If they may be partly processed, ask an engineer.",
                {"Wrong lot", "Wafers are unprocessed", "Engineer's decision"});
     add_confirm_button("Return to queue",

@@ -146,7 +146,7 @@ void Session::take_supply_scan(const std::string& text, const ScanMatch& match) 
   const std::string& mask = state_.lots.front().next_step.mask;
   const std::string what = describe_scan(text, match);
   if (!mask.empty() && (match.is_mask || text == mask)) return take_mask_scan(text);
-  if (match.is_mask) return set_message(Tone::kError, what + ", but this step uses none.");
+  if (match.is_mask) return set_message(Tone::kError, what + ", but this op uses none.");
   const std::vector<std::string> materials = materials_of(state_.lots);
   for (const std::string& material : materials) {
     if (catalog::text_of(entries.batches, material) == text) return set_batch(material, text);
@@ -157,7 +157,7 @@ void Session::take_supply_scan(const std::string& text, const ScanMatch& match) 
   if (!match.materials.empty()) {
     const std::string advice =
         materials.empty() ? "" : " Scan the container of " + joined(materials, " or ") + ".";
-    return set_message(Tone::kError, what + ", which this step does not use." + advice);
+    return set_message(Tone::kError, what + ", which this op does not use." + advice);
   }
   for (const std::string& material : materials) {
     if (!entries.batches.contains(material)) return set_batch(material, text);

@@ -48,7 +48,7 @@ std::string lot_facts_text(const LotStep& lot, std::int64_t plant_ms, const Cloc
   } else {
     facts.push_back("Tool: " + allowed_tools_text(lot));
   }
-  if (lot.planned_ms > 0) facts.push_back("Planned: " + duration_text(lot.planned_ms));
+  if (lot.planned_ms >= kMsPerMinute) facts.push_back("Planned: " + duration_text(lot.planned_ms));
   if (!lot.next_step.module.empty()) facts.push_back("Module: " + lot.next_step.module);
   facts.push_back("Product: " + lot.product);
   facts.push_back("Box: " + lot.box);
@@ -56,7 +56,7 @@ std::string lot_facts_text(const LotStep& lot, std::int64_t plant_ms, const Cloc
   if (lot.priority != "normal") facts.push_back("Priority: " + lot.priority);
   if (lot.queue_time_left_ms) facts.push_back(queue_time_text(*lot.queue_time_left_ms));
   if (lot.hold.empty()) return join_facts(facts);
-  return fmt::format("{}\n{}: {}", join_facts(facts), lot.job ? "Hold after this step" : "On hold",
+  return fmt::format("{}\n{}: {}", join_facts(facts), lot.job ? "Hold after this op" : "On hold",
                      clock.with_times(lot.hold));
 }
 

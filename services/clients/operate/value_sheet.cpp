@@ -174,7 +174,7 @@ Result<void> ValueSheet::load_wafer(const WaferValues& wafer, const ValueSheet& 
     return make_error(Errc::kInvalidArgument, std::move(text));
   };
   const PlannedValueRow* const planned = find_planned(wafer.quantity);
-  if (planned == nullptr) return refuse("this step does not measure " + wafer.quantity);
+  if (planned == nullptr) return refuse("this op does not measure " + wafer.quantity);
   std::int64_t slot = wafer.slot;
   if (slot == 0) {
     const WaferSlots measured = before.measured_wafers(*planned);
@@ -187,7 +187,7 @@ Result<void> ValueSheet::load_wafer(const WaferValues& wafer, const ValueSheet& 
     slot = measured.front().slot;
   }
   if (planned->sites > 0 && std::ssize(wafer.values) != planned->sites) {
-    return refuse(fmt::format("the file has {} values of {} for slot {}, but the step needs {}",
+    return refuse(fmt::format("the file has {} values of {} for slot {}, but the op needs {}",
                               wafer.values.size(), wafer.quantity, slot, planned->sites));
   }
   choose_wafer(wafer.quantity, slot);

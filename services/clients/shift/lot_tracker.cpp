@@ -51,6 +51,7 @@ void LotTracker::count_track_out(const wire::Message& body) {
     const auto lot = lots_.find(name.text("name"));
     if (lot == lots_.end()) continue;
     lot->second.step = body.integer("step") + 1;
+    lot->second.operation.clear();
     lot->second.outcome_unknown = false;
   }
 }
@@ -75,6 +76,7 @@ bool LotTracker::apply_row(const wire::Message& row) {
     is_complete = recover_move(lot, row);
   }
   lot.step = row.integer("step");
+  lot.operation = row.text("operation");
   lot.skipped_steps = row.integer("steps_skipped");
   lot.pass = row.integer("pass");
   lot.due_ms = row.integer("due_ms");
@@ -180,7 +182,8 @@ void LotTracker::add_urgent_lots(std::int64_t end_ms, Report& report) const {
     if (!report.covers(lot.area)) continue;
     if (lot.priority == "super-hot") hot_lots.push_back(name);
     if (!lot.deadline_ms || *lot.deadline_ms - end_ms > report.outlook_ms) continue;
-    queue_times.push_back({name, lot.area, lot.step, lot.state, *lot.deadline_ms - end_ms});
+    queue_times.push_back(
+        {name, lot.area, lot.step, lot.state, *lot.deadline_ms - end_ms, lot.operation});
   }
   for (const auto& [name, lot] : lots_) {
     if (lot.priority == "hot" && report.covers(lot.area)) hot_lots.push_back(name);

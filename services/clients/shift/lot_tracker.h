@@ -40,6 +40,7 @@ class LotTracker {
     std::optional<std::size_t> hold = {};  ///< Index into holds_.
     std::string area = {};
     std::string step_area = {};  ///< The lot's last area while it had a step left.
+    std::string operation = {};  ///< Label of `step`; empty if it has none.
     std::string state = {};
     std::string priority = {};
     std::optional<std::int64_t> deadline_ms = {};

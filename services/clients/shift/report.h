@@ -146,11 +146,12 @@ struct QueueTime {
   std::string lot = {};
   std::string area = {};
   std::int64_t step = 0;
-  std::string state = {};    ///< Name of a dispatch::LotState.
-  std::int64_t left_ms = 0;  ///< Negative if the limit has been exceeded.
+  std::string state = {};      ///< Name of a dispatch::LotState.
+  std::int64_t left_ms = 0;    ///< Negative if the limit has been exceeded.
+  std::string operation = {};  ///< Label of `step`; empty if it has none.
   static void fields(auto& io, auto& x) {
     io("lot", x.lot), io("area", x.area), io("step", x.step), io("state", x.state);
-    io("left_ms", x.left_ms);
+    io("left_ms", x.left_ms), io.unless_default("operation", x.operation);
   }
 };
 

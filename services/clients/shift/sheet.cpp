@@ -147,8 +147,9 @@ Sheet::Section queue_time_section(const std::vector<QueueTime>& lots) {
   for (const QueueTime& row : lots) {
     const std::string left = row.left_ms < 0 ? "exceeded by " + format_duration(-row.left_ms)
                                              : format_duration(row.left_ms);
-    section.rows.push_back({{row.lot, row.area, fmt::format("S{}", row.step), row.state, left},
-                            row.left_ms <= kUrgentQueueTimeMs});
+    const std::string op = row.operation.empty() ? fmt::format("S{}", row.step) : row.operation;
+    section.rows.push_back(
+        {{row.lot, row.area, op, row.state, left}, row.left_ms <= kUrgentQueueTimeMs});
   }
   shorten_outlook(section);
   return section;

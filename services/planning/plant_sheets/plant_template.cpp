@@ -21,10 +21,8 @@ services = [
   {{ name = "recorder", sites = [1] }},
   # Users and the audit trail; clock synchronization.
   {{ name = "operators", sites = [1] }}, {{ name = "clock", sites = [1] }},
-  # The shop-floor terminal for browsers.
-  {{ name = "mes-gateway", sites = [1] }},
-  # Starts the other services.
-  {{ name = "remote-execution", sites = [1] }},
+  # The shop-floor terminal for browsers; the service that starts all others.
+  {{ name = "terminal-gateway", sites = [1] }}, {{ name = "remote-execution", sites = [1] }},
 ]
 
 [plant]
@@ -38,12 +36,6 @@ data_directory = "{0}-data"  # relative to this file
 [backup]
 directory = "{0}-backups"  # choose a folder on another disk
 # interval_hours = 24
-
-# The browser terminal. `cohort plant terminal` prints its address, or opens it to the network.
-[gateways.mes]
-terminal = true
-address = "127.0.0.1"
-port = 7440
 
 # One site per host. A plant needs three sites to survive the loss of a host.
 [[sites]]

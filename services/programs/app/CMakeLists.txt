@@ -30,8 +30,12 @@ cohort_add_executable(cohort-operators LAYER services_app COLD
   SOURCES operators_main.cpp
   DEPS services_app audit_files operators_service)
 cohort_add_executable(cohort-mes-gateway LAYER services_app COLD
-  SOURCES mes_gateway_main.cpp terminal_member.cpp terminal_member.h web_door.h
-  DEPS services_app mes_gateway terminal http_server gateways_config
+  SOURCES mes_gateway_main.cpp
+  DEPS services_app mes_gateway http_server gateways_config)
+
+cohort_add_executable(cohort-terminal-gateway LAYER services_app COLD
+  SOURCES terminal_gateway_main.cpp
+  DEPS services_app terminal http_server gateways_config
   EXTERNAL Threads::Threads)
 
 cohort_add_executable(cohort-history-gateway LAYER services_app COLD

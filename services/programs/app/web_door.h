@@ -30,18 +30,14 @@ class WebDoor {
         accounts_(settings_.accounts,
                   [&host](std::string_view text) { host.log(client::LogLevel::kInfo, text); }) {}
 
-  /// Sets the options with which a gateway checks its clients' tokens.
-  void provide_accounts(auto& options) {
-    options.requests_per_second = settings_.requests_per_second;
-    options.accounts = [this]() -> const gateways::Accounts& { return accounts_.current(); };
-    options.hash = gateways::hash_of;
-  }
+  /// Those that count now.
+  const gateways::Accounts& accounts() { return accounts_.current(); }
 
   /// Starts listening, and waits for the port if another program is using it. Requests are queued
   /// until serve() is called. `path` is used only in the log. Errors: those of HttpServer::open.
   task::Task<Result<void>> open(Answer answer, std::string_view path) {
     for (bool is_first = true;; is_first = false) {
-      Result<void> result = listen(settings_, answer, path);
+      Result<void> result = listen(answer, path);
       if (result || result.error().code != Errc::kAlreadyExists || host_.stopping()) {
         co_return result;
       }
@@ -54,23 +50,22 @@ class WebDoor {
 
   void serve() { serving_.set(); }
 
-  /// Stops any earlier listening, and tries once. Errors: those of HttpServer::open.
-  Result<void> listen(const gateways::WebSettings& settings, const Answer& answer,
-                      std::string_view path, const gateways::LargeBodies& large_bodies = {}) {
-    server_.reset();
+ private:
+  static constexpr Duration kPortRetryInterval = millis(500);
+
+  Result<void> listen(const Answer& answer, std::string_view path) {
     // Reports empty and binary files in the same words as for other input files.
-    for (const std::filesystem::path& file : {settings.certificate, settings.key}) {
+    for (const std::filesystem::path& file : {settings_.certificate, settings_.key}) {
       if (file.empty()) continue;
       if (const auto text = config::read_text_file(file); !text)
         return std::unexpected(text.error());
     }
     accounts_.current();  // Logs a problem with the file now, not at the first request.
     gateways::HttpServerOptions options;
-    options.address = settings.address.empty() ? host_.site().address : settings.address;
-    options.port = settings.port;
-    options.certificate = settings.certificate;
-    options.key = settings.key;
-    options.large_bodies = large_bodies;
+    options.address = settings_.address.empty() ? host_.site().address : settings_.address;
+    options.port = settings_.port;
+    options.certificate = settings_.certificate;
+    options.key = settings_.key;
     options.log = [this](const std::string& text) { host_.log(client::LogLevel::kInfo, text); };
     auto server = gateways::HttpServer::open(
         host_.loop().runtime(), options,
@@ -84,9 +79,6 @@ class WebDoor {
                                                    options.address, options.port, path));
     return {};
   }
-
- private:
-  static constexpr Duration kPortRetryInterval = millis(500);
 
   task::Task<void> pass(Answer answer, gateways::HttpRequest request,
                         gateways::HttpServer::Respond respond) {
@@ -110,7 +102,9 @@ class WebMember {
             typename Gateway::Options options, std::string_view path,
             void (*read)(gateways::HttpRequest&) = nullptr)
       : door_(host, settings), path_(path), read_(read) {
-    door_.provide_accounts(options);
+    options.requests_per_second = settings.requests_per_second;
+    options.accounts = [this]() -> const gateways::Accounts& { return door_.accounts(); };
+    options.hash = gateways::hash_of;
     gateway_.emplace(host.process(), std::move(options));
   }
 

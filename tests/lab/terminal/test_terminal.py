@@ -70,7 +70,7 @@ def gateway_pid(plant):
     for folder in Path("/proc").glob("[0-9]*"):
         with contextlib.suppress(OSError):
             words = (folder / "cmdline").read_text().split("\0")
-            if words[0].endswith("cohort-mes-gateway") and plant.file in words:
+            if words[0].endswith("cohort-terminal-gateway") and plant.file in words:
                 return int(folder.name)
     return None
 
@@ -95,8 +95,7 @@ def without_users_only_the_printed_address_admits(plant, browser, address):
     assert request(address + "board", Host="rebound.example:7441")[0] == 421
     status, headers, _ = request(address + "board")
     assert status == 200 and "default-src 'none'" in headers["Content-Security-Policy"]
-    assert request(root + "/v1/health")[0] == 200 and request(root + "/v1/lots")[0] == 401
-    assert request(root + "/v1/lots", {"x": "y" * 70_000})[0] == 413 and request(address + "operate", {"x": "y" * (5 << 20)})[0] == 413
+    assert request(root + "/v1/lots")[0] == 404 and request(address + "operate", {"x": "y" * (5 << 20)})[0] == 413
     assert "no users" in plant.must("plant terminal --open line.example", 1)
     browser.driver.get(address)
     browser.picture("name")

@@ -275,10 +275,10 @@ class TstConsoleWorkplace : public QObject {
     picture("lot");
     clickTab("History");
     driver().clickRow("Wafer history", "step 1");
-    QCOMPARE(column("Values of the step", "value"), QStringList({"111.5 nm", "112.5 nm"}));
+    QCOMPARE(column("Values of the op", "value"), QStringList({"111.5 nm", "112.5 nm"}));
     picture("history");
     driver().click("2");
-    QCOMPARE(column("Values of the step", "wafer"), QStringList("V-1.02"));
+    QCOMPARE(column("Values of the op", "wafer"), QStringList("V-1.02"));
     clickTab("Route");
   }
 

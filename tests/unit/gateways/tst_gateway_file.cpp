@@ -55,14 +55,14 @@ class TstGatewayFile : public QObject {
   }
 
   void terminalOnTheNetwork_needsNamesAndTls_evenOnAClosedNetwork() {
-    const std::string local = kPlant + "[gateways.mes]\nport = 7480\nterminal = true\n";
+    const std::string local = kPlant + "[gateways.mes]\nport = 7480\n[gateways.terminal]\n";
     QVERIFY(read(local) && !read(local + "host_names = [\"https://line\"]\n"));
     std::string open = local + "address = \"0.0.0.0\"\n";
     open.insert(open.find("[[sites]]"), "tls = \"off-closed-network\"\n");
     const std::string names = "host_names = [\"Line.Example\"]\n";
     const std::string tls = "certificate = \"c.pem\"\nkey = \"k.pem\"\n";
     QVERIFY(!read(open + names) && !read(open + tls));
-    const MesSettings settings = read(open + names + tls).value().mes.value_or(MesSettings());
+    const TerminalSettings settings = read(open + names + tls).value().terminal;
     QVERIFY(settings.host_names == std::vector<std::string>{"line.example"});
   }
 

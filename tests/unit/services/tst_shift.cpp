@@ -276,7 +276,7 @@ class TstShift : public QObject {
     plant.apply(2, dispatch::TrackIn{.lot = "A", .station = "WET-1", .operations = "10"});
     plant.apply(10, dispatch::TrackOut{.lot = "A", .step = 1});
     plant.apply(20, dispatch::SetStation{"OVEN", EquipmentState::kUnscheduledDown, "heater"});
-    QCOMPARE(section_of(plant.report(0, 100), "Queue-time"), "A|Fab|S2|waiting|30 min\n");
+    QCOMPARE(section_of(plant.report(0, 100), "Queue-time"), "A|Fab|20|waiting|30 min\n");
     QCOMPARE(section_of(plant.report(0, 100), "Hot lots"), "B, A");
     plant.apply(131, dispatch::Tick{});
     QCOMPARE(section_of(plant.report(0, 140), "Areas"), "Fab|1|0|2|1|3 of 4|2 h 00 min\n");

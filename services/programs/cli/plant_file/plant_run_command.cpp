@@ -23,6 +23,7 @@
 #include "services/programs/cli/plant_file/first_commands.h"
 #include "services/programs/cli/plant_file/site_supervisor.h"
 #include "services/programs/cli/plant_file/terminal_command.h"
+#include "services/running/gateways/config/gateway_file.h"
 #include "stations/config/fab_file.h"
 
 namespace cohort::cli {
@@ -34,7 +35,7 @@ constexpr Duration kSlowStartupNoticeDelay = seconds(15);
 constexpr Duration kFileChangeTimeout = seconds(3);
 /// Time for the browser terminal to start after all other services. The plant can run without it.
 constexpr Duration kTerminalTimeout = seconds(5);
-constexpr const char* kTerminalService = "mes-gateway";
+using services::gateways::kTerminalService;
 
 /// Returns the reason why this command cannot run the plant, or an empty string.
 std::string find_run_obstacle(const config::PlantFile& plant) {
@@ -121,18 +122,16 @@ task::Task<Exit> await_all_services(Context context, Printer* printer) {
   const MonotonicTime notice_at = scheduler.now() + kSlowStartupNoticeDelay;
   bool has_reported = false;
   std::set<std::string> failed_services;
-  const bool serves_terminal = has_terminal(context.plant());
   MonotonicTime terminal_deadline = scheduler.now() + kTerminalTimeout;
   while (!context.host().stopping()) {
     services::scheduling::State scheduling;
     const std::vector<std::string> names = co_await list_starting_services(context, &scheduling);
-    const bool lacks_only_terminal =
-        serves_terminal && names.size() == 1 && names.front() == kTerminalService;
+    const bool lacks_only_terminal = names.size() == 1 && names.front() == kTerminalService;
     if (!lacks_only_terminal) terminal_deadline = scheduler.now() + kTerminalTimeout;
     if (names.empty() || scheduler.now() > terminal_deadline) {
       if (!names.empty())
         printer->problem(
-            "warning: the browser terminal has not started; see: cohort logs mes-gateway");
+            "warning: the browser terminal has not started; see: cohort logs terminal-gateway");
       co_await await_plant_file(context, printer);
       for (const auto& period : scheduling.lost_periods) {
         if (period.is_open()) printer->problem("warning: " + period.describe());
@@ -180,7 +179,7 @@ bool is_in_search_path(const std::filesystem::path& folder) {
 void announce_ready(const config::PlantFile& plant, const std::filesystem::path& programs,
                     bool is_new, bool json, Printer& printer) {
   const std::string data = plant.plant.data_directory.string();
-  const bool serves_terminal = has_terminal(plant);
+  const bool serves_terminal = plant.service(kTerminalService) != nullptr;
   const Result<std::string> terminal = read_terminal_address(plant, plant.sites.front().number);
   if (serves_terminal && !terminal)
     printer.warning(

@@ -142,13 +142,9 @@ void warn_about_backups(const stations::FabFile& fab, wire::Message::List& warni
 std::set<std::filesystem::path> list_gateway_files(const services::gateways::Gateways& gateways) {
   std::set<std::filesystem::path> files;
   if (const auto& mes = gateways.mes) {
-    files.insert({mes->certificate, mes->key, mes->password_file});
-    // A gateway that serves only the browser terminal needs no accounts.
-    std::error_code ignored;
-    const bool is_unused = mes->has_terminal && mes->accounts.filename() == "mes-accounts" &&
-                           !std::filesystem::exists(mes->accounts, ignored);
-    if (!is_unused) files.insert(mes->accounts);
+    files.insert({mes->accounts, mes->certificate, mes->key, mes->password_file});
   }
+  files.insert({gateways.terminal.certificate, gateways.terminal.key});
   if (const auto& history = gateways.history) {
     files.insert({history->accounts, history->certificate, history->key});
   }

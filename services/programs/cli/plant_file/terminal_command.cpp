@@ -16,6 +16,15 @@ struct TerminalOptions {
   std::vector<std::string> names;
   std::string certificate;
   std::string key;
+
+  Result<void> complete(Invocation& /*invocation*/, const config::PlantFile& /*plant*/) const {
+    for (const std::string& file : {certificate, key}) {
+      if (file.empty()) continue;
+      if (const auto text = config::read_text_file(file); !text)
+        return std::unexpected(text.error());
+    }
+    return {};
+  }
 };
 
 task::Task<Exit> open_terminal_to_network(Context context, TerminalOptions options) {
@@ -53,17 +62,11 @@ task::Task<Exit> run_terminal_command(Context context, TerminalOptions options) 
 
 }  // namespace
 
-bool has_terminal(const config::PlantFile& plant) {
-  const auto gateways = services::gateways::read_gateway_file(plant.path);
-  return gateways && gateways->mes && gateways->mes->has_terminal &&
-         plant.service("mes-gateway") != nullptr;
-}
-
 Result<std::string> read_terminal_address(const config::PlantFile& plant, SiteId site) {
-  if (!has_terminal(plant)) {
+  if (plant.service(services::gateways::kTerminalService) == nullptr) {
     return make_error(
         Errc::kRefused,
-        fmt::format("{} does not turn the browser terminal on; see docs/guide/terminal.md",
+        fmt::format("{} lacks the service terminal-gateway; see docs/guide/terminal.md",
                     plant.path.string()));
   }
   auto address = config::read_text_file(services::gateways::terminal_address_path(plant, site));
@@ -72,7 +75,7 @@ Result<std::string> read_terminal_address(const config::PlantFile& plant, SiteId
   return make_error(
       Errc::kRefused,
       fmt::format("the browser terminal's address is not available ({}); run this as the "
-                  "plant's owner on a host of mes-gateway, and check that service's log",
+                  "plant's owner on a host of terminal-gateway, and check that service's log",
                   problem));
 }
 

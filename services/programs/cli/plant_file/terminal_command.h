@@ -7,8 +7,6 @@ namespace cohort::cli {
 
 void add_plant_terminal_command(CLI::App& plant, Invocation& invocation);
 
-/// Returns true if the plant file turns the terminal on. Blocks: for the file.
-bool has_terminal(const config::PlantFile& plant);
 /// Returns the address at which a site's gateway last served the terminal.
 /// Errors: kRefused if it is unknown or may not be read. Blocks: for a file.
 Result<std::string> read_terminal_address(const config::PlantFile& plant, SiteId site);

@@ -64,12 +64,12 @@ struct HttpServer::State : std::enable_shared_from_this<HttpServer::State> {
       }
       stream = secure_stream(std::move(stream), certificate->context());
     }
-    start_http_session(std::move(stream), {handler, places, std::move(peer), large_bodies});
+    start_http_session(std::move(stream), {handler, places, std::move(peer), max_body_bytes});
   }
 
   net::Runtime& runtime;
   Handler handler;
-  LargeBodies large_bodies;
+  std::uint64_t max_body_bytes = 0;
   std::optional<net::CertificateLoader> certificate;
   std::function<void(const std::string&)> log;
   tcp::acceptor acceptor;
@@ -87,7 +87,7 @@ HttpServer::~HttpServer() {
 Result<std::unique_ptr<HttpServer>> HttpServer::open(net::Runtime& runtime,
                                                      HttpServerOptions options, Handler handler) {
   auto state = std::make_shared<State>(runtime, std::move(handler));
-  state->large_bodies = options.large_bodies;
+  state->max_body_bytes = options.max_body_bytes.value_or(kBodyBytes);
   if (!options.certificate.empty()) {
     const net::CertificateLoader& loader = state->certificate.emplace(
         net::CertificateFiles{.certificate = options.certificate, .key = options.key});

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "platform/base/result.h"
@@ -13,12 +14,6 @@
 
 namespace cohort::services::gateways {
 
-/// A higher limit for the request bodies of some paths.
-struct LargeBodies {
-  std::string root = {};  ///< The first segment of these paths.
-  std::uint64_t max_bytes = 0;
-};
-
 struct HttpServerOptions {
   std::string address;
   std::uint16_t port = 0;                  ///< 0: a free one
@@ -26,7 +21,7 @@ struct HttpServerOptions {
   std::filesystem::path key = {};
   /// Receives reports about replaced certificate files, which are checked at each new connection.
   std::function<void(const std::string&)> log = {};
-  LargeBodies large_bodies = {};
+  std::optional<std::uint64_t> max_body_bytes = {};  ///< Default: HttpServer::kBodyBytes.
 };
 
 class HttpServer {

@@ -1,6 +1,5 @@
 #include "services/running/gateways/adapters/http_session.h"
 
-#include <algorithm>
 #include <boost/asio/write.hpp>
 #include <boost/beast/core/flat_buffer.hpp>
 #include <boost/beast/http/parser.hpp>
@@ -43,8 +42,7 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
     is_head_ = false;
     parser_.emplace();
     parser_->header_limit(HttpServer::kHeaderBytes);
-    body_limit_ = std::max(HttpServer::kBodyBytes, options_.large_bodies.max_bytes);
-    parser_->body_limit(body_limit_);
+    parser_->body_limit(options_.max_body_bytes);
     stream_->expires_after(HttpServer::kIdle);
     http::async_read_header(*stream_, buffer_, *parser_,
                             [self = shared_from_this()](beast::error_code error, std::size_t) {
@@ -55,12 +53,6 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
   void on_header(beast::error_code error) {
     if (error || parser_->is_done()) return on_read(error);
     const auto& message = parser_->get();
-    if (!message.target().starts_with("/" + options_.large_bodies.root + "/")) {
-      body_limit_ = HttpServer::kBodyBytes;
-      parser_->body_limit(body_limit_);
-      if (parser_->content_length().value_or(0) > body_limit_)
-        return on_read(http::error::body_limit);
-    }
     // RFC 9110, section 10.1.1, requires a server to ignore the expectation in HTTP/1.0.
     if (message.version() < 11 || !beast::iequals(message[http::field::expect], "100-continue")) {
       return read_body();
@@ -84,8 +76,9 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
     if (!error) return hand_over();
     // Send an error response if the request is invalid, but not if the connection was closed.
     if (error == http::error::body_limit) {
-      return refuse(413, "too-large",
-                    "the request body exceeds " + std::to_string(body_limit_) + " bytes");
+      return refuse(
+          413, "too-large",
+          "the request body exceeds " + std::to_string(options_.max_body_bytes) + " bytes");
     }
     if (error == http::error::header_limit) {
       return refuse(
@@ -152,7 +145,6 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
 
   std::unique_ptr<HttpStream> stream_;
   HttpSessionOptions options_;
-  std::uint64_t body_limit_ = 0;
   beast::flat_buffer buffer_;
   std::optional<http::request_parser<http::string_body>> parser_;
   http::response<http::string_body> response_;

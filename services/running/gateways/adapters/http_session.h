@@ -12,7 +12,7 @@ struct HttpSessionOptions {
   HttpServer::Handler handler;
   std::shared_ptr<void> place;  ///< Held until the connection ends.
   std::string peer;
-  LargeBodies large_bodies;
+  std::uint64_t max_body_bytes = 0;
 };
 
 /// Answers the requests of a client until either side ends.

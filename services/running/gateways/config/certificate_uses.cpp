@@ -29,6 +29,9 @@ std::vector<CertificateUse> list_certificate_uses(const config::PlantFile& plant
   if (const auto& history = gateways.history; history && runs("history-gateway")) {
     add("history", {.certificate = history->certificate, .key = history->key});
   }
+  if (runs(kTerminalService)) {
+    add("terminal", {.certificate = gateways.terminal.certificate, .key = gateways.terminal.key});
+  }
   if (const auto& mqtt = gateways.mqtt; mqtt && runs("mqtt-gateway")) {
     add("mqtt", {mqtt->authority, mqtt->certificate, mqtt->key});
   }

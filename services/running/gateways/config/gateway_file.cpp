@@ -79,6 +79,10 @@ Gateways read_gateways(TableReader& root, const config::PlantFile& plant) {
        [&](TableReader& own) { gateways.notification = read_notification(own, plant); });
   read("forwarding", "history-forwarding",
        [&](TableReader& own) { gateways.forwarding = read_forwarding(own, plant); });
+  if (reader.has("terminal")) {
+    read("terminal", kTerminalService,
+         [&](TableReader& own) { gateways.terminal = read_terminal(own, plant); });
+  }
   reader.finish();
   return gateways;
 }

@@ -24,18 +24,25 @@ struct WebSettings {
   std::filesystem::path certificate = {};  ///< absolute; empty: no TLS
   std::filesystem::path key = {};
   double requests_per_second = 50;  ///< of each account
-  bool operator==(const WebSettings&) const = default;
 };
 
 /// [gateways.mes]: the interface for a MES.
 struct MesSettings : WebSettings {
   std::string user = {};  ///< of the plant's people, by whom the gateway commands; empty: none
   std::filesystem::path password_file = {};  ///< absolute
-  bool has_terminal = false;  ///< True if the gateway also serves the browser terminal.
-  std::vector<std::string> host_names =
-      {};                          ///< The terminal's names besides `address`, in lower case.
-  std::int64_t idle_minutes = 15;  ///< Time without input after which a terminal locks.
-  bool operator==(const MesSettings&) const = default;
+};
+
+inline constexpr const char* kTerminalService = "terminal-gateway";
+
+/// [gateways.terminal]: the shop-floor terminal for browsers. The table is optional.
+struct TerminalSettings {
+  std::string address = "127.0.0.1";
+  std::uint16_t port = 7440;
+  std::filesystem::path certificate = {};  ///< Absolute; empty without TLS.
+  std::filesystem::path key = {};
+  std::vector<std::string> host_names = {};  ///< The names besides `address`, in lower case.
+  std::int64_t idle_minutes = 15;            ///< Time without input after which a terminal locks.
+  bool operator==(const TerminalSettings&) const = default;
 };
 
 /// Returns the file in which a site's gateway publishes the address of its browser terminal.
@@ -62,6 +69,7 @@ struct Gateways {
   std::optional<MesSettings> mes;
   std::optional<MqttSettings> mqtt;
   std::optional<std::vector<NotificationRule>> notification;
+  TerminalSettings terminal = {};
 };
 
 /// Reads the tables and notes their faults, among them a gateway's service without its table; to be

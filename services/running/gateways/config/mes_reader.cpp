@@ -2,7 +2,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cctype>
 
 #include "platform/config/plant_checks.h"
 #include "services/running/gateways/config/readers.h"
@@ -28,32 +27,6 @@ class WebReader {
     }
     check_port(web);
     check_secrecy(web);
-  }
-
-  void read_terminal(MesSettings& mes) {
-    constexpr const char* kRule = "a list of the host names or IP addresses that browsers use";
-    if (reader_.has("terminal")) mes.has_terminal = reader_.flag("terminal").value_or(false);
-    if (reader_.has("idle_minutes"))
-      mes.idle_minutes = reader_.integer("idle_minutes", 1, 1440).value_or(1);
-    if (reader_.has("host_names"))
-      mes.host_names = reader_.texts("host_names", kRule).value_or(mes.host_names);
-    for (std::string& name : mes.host_names) {
-      for (char& letter : name)
-        letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
-      const bool is_name =
-          !name.empty() &&
-          name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789.-") == std::string::npos;
-      if (!is_name && !config::is_address(name))
-        reader_.fault("host_names", fmt::format("'{}' is not a host name", name), kRule);
-    }
-    if (!mes.has_terminal || std::ranges::all_of(addresses(mes), config::is_loopback)) return;
-    if (mes.host_names.empty())
-      reader_.fault("host_names", "is required because other hosts can reach the terminal", kRule);
-    if (mes.certificate.empty() && !reader_.has_fault("certificate")) {
-      reader_.fault("certificate",
-                    "is required because the terminal receives passwords over the network",
-                    "a certificate and key; see cohort plant terminal --help");
-    }
   }
 
  private:
@@ -103,16 +76,10 @@ class WebReader {
 
 MesSettings read_mes(TableReader& reader, const config::PlantFile& plant) {
   MesSettings mes;
-  WebReader web(reader, plant);
-  web.read(mes);
-  web.read_terminal(mes);
+  WebReader(reader, plant).read(mes);
   read_login(reader, plant, mes.user, mes.password_file);
   reader.finish();
   return mes;
-}
-
-std::filesystem::path terminal_address_path(const config::PlantFile& plant, SiteId site) {
-  return config::site_directory(plant, site) / "terminal.address";
 }
 
 WebSettings read_history(TableReader& reader, const config::PlantFile& plant) {

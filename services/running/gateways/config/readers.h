@@ -12,6 +12,7 @@ namespace cohort::services::gateways {
 // Each reads its whole table and notes its faults.
 MesSettings read_mes(config::TableReader& reader, const config::PlantFile& plant);
 WebSettings read_history(config::TableReader& reader, const config::PlantFile& plant);
+TerminalSettings read_terminal(config::TableReader& reader, const config::PlantFile& plant);
 MqttSettings read_mqtt(config::TableReader& reader, const config::PlantFile& plant);
 std::vector<sensors::SinkSettings> read_forwarding(config::TableReader& reader,
                                                    const config::PlantFile& plant);

@@ -155,7 +155,7 @@ HttpResponse login_page(const Visit& visit, const std::string& problem) {
   const bool has_users = visit.user.roles.has_value();
   const Html message =
       problem.empty() ? banner(operate::Tone::kPrompt,
-                               has_users ? "Log in. The lot history records the user of each step."
+                               has_users ? "Log in. The lot history records the user of each op."
                                          : "Enter your name. This plant has no users, so it is "
                                            "recorded without a password.")
                       : banner(operate::Tone::kError, operate::as_sentence(problem));

@@ -10,6 +10,8 @@ namespace cohort::services::terminal {
 namespace {
 
 constexpr std::string_view kCookiePurpose = "session cookie 1";
+/// The first segment of every path.
+constexpr std::string_view kRoot = "t";
 constexpr std::size_t kKeyDigits = 32;
 
 constexpr std::pair<std::string_view, task::Task<HttpResponse> (*)(const Visit&)> kPages[] = {
@@ -89,11 +91,11 @@ std::optional<HttpResponse> Terminal::screen_request(const HttpRequest& request)
     return HttpResponse{405, "", "", {{"Allow", "GET, HEAD, POST"}}};
   }
   const std::size_t depth = has_key(request) ? 2 : 1;
-  if (request.path.size() > depth + 1) {
+  if (request.path.size() > depth + 1 || (!request.path.empty() && request.path.front() != kRoot)) {
     return plain_text(
         404, "There is no such page. Use the address that `cohort plant terminal` prints.");
   }
-  if (request.path.size() == depth || request.path.back().empty()) {
+  if (request.path.size() <= depth || request.path.back().empty()) {
     const std::string base = depth == 2 ? key_ + "/" : "";
     return HttpResponse{303, "", "", {{"Location", fmt::format("/{}/{}operate", kRoot, base)}}};
   }

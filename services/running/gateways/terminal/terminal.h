@@ -1,4 +1,4 @@
-/// The shop-floor terminal for browsers (docs/guide/terminal.md), which the MES gateway serves.
+/// The shop-floor terminal for browsers (docs/guide/terminal.md).
 ///
 /// It keeps no state for its users, so any member can answer any request.
 #pragma once
@@ -7,8 +7,6 @@
 
 namespace cohort::services::terminal {
 
-/// The first segment of every path of the terminal.
-inline constexpr std::string_view kRoot = "t";
 /// Maximum size of a request. It holds the values of the largest step, or a result file.
 inline constexpr std::size_t kMaxRequestBytes = std::size_t{4} << 20U;
 
@@ -32,7 +30,7 @@ class Terminal {
   /// to a plant without users.
   std::string address() const;
 
-  /// Requires: the request's path starts with kRoot, and its form has been decoded.
+  /// Requires: the request's form has been decoded.
   task::Task<HttpResponse> answer(HttpRequest request);
 
  private:
