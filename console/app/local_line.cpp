@@ -29,6 +29,7 @@ pid_t findDaemon(const config::PlantFile& plant) {
       .native()
       .copy(address.sun_path, sizeof(address.sun_path) - 1);
   const int file = ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+  if (file < 0) return 0;
   ucred peer{};
   socklen_t size = sizeof(peer);
   const bool isKnown =

@@ -18,6 +18,7 @@ bool append_repeat(RequestQueue::Request& last, const wire::Multicast& next, std
   const auto* first = std::get_if<wire::Multicast>(&last.request);
   // Repeats are freed together, so a request that is never finished must not keep growing.
   if (first == nullptr || last.large || last.repeats.size() >= limits::kFrameBytes ||
+      // NOLINTNEXTLINE(clang-analyzer-cplusplus.Move): only a large multicast is moved from.
       next.payload.size() > kMaxPackedPayloadBytes) {
     return false;
   }

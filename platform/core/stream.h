@@ -52,7 +52,7 @@ class Stream {
   // A copy's entries would point into the original.
   Stream(const Stream&) = delete;
   Stream& operator=(const Stream&) = delete;
-  Stream(Stream&&) = default;
+  Stream(Stream&&) noexcept = default;
   Stream& operator=(Stream&&) = delete;
   ~Stream() = default;
 

@@ -117,6 +117,7 @@ std::string FailureStory::failover_text(const HostNamer& host) const {
 
 std::string FailureStory::cost_text() const {
   std::vector<std::string> texts;
+  texts.reserve(holds_.size() + 1);
   for (const auto& [lot, reason] : holds_) texts.push_back(fmt::format("{} held: {}", lot, reason));
   if (!facts_.has_all_news) texts.emplace_back(kUnknownStory);
   if (texts.empty()) texts.emplace_back("No lot harmed: no job was lost or repeated");

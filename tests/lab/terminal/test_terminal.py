@@ -389,7 +389,8 @@ def one_command_opens_it_to_the_network(plant, _browser, address):
     (folder / "authority.crt").write_text(authority)
     for name, is_allowed in (("DNS:localhost", True), ("DNS:bank.example", False), ("IP:10.0.0.1", False)):
         subprocess.run(["openssl", "req", "-x509", "-new", "-key", folder / "key.pem", "-subj", "/O=test", "-addext", "subjectAltName=" + name,
-                        "-CA", folder / "authority.crt", "-CAkey", folder / "authority.key", "-out", plant.path("other.pem")], check=True, capture_output=True)
+                        "-CA", folder / "authority.crt", "-CAkey", folder / "authority.key", "-out", plant.path("other.pem")],
+                       check=True, capture_output=True)
         verified = subprocess.run(["openssl", "verify", "-CAfile", folder / "authority.crt", plant.path("other.pem")], check=False, capture_output=True)
         assert (verified.returncode == 0) == is_allowed, name
     assert "is not valid for localhost" in plant.must(f"plant terminal --open localhost --certificate other.pem --key {folder}/key.pem", 1)
