@@ -400,7 +400,8 @@ def one_command_opens_it_to_the_network(plant, _browser, address):
 
 def main():
     enter_own_network()
-    with tempfile.TemporaryDirectory() as folder, OneMachine(Path(sys.argv[1]).resolve(), folder, "") as plant, socket.create_server(("127.0.0.1", 7440)) as busy:
+    programs = Path(sys.argv[1]).resolve()
+    with tempfile.TemporaryDirectory() as folder, OneMachine(programs, folder, "") as plant, socket.create_server(("127.0.0.1", 7440)) as busy:
         os.unlink(plant.file)
         plant.must(f"plant convert --sheets {HERE.parents[2]}/deploy/config/diode-line --output plant.toml")
         plant.write_plant_file(Path(plant.file).read_text().replace("plant-data", "data"))
