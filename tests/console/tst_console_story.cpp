@@ -62,7 +62,8 @@ class TstConsoleStory : public QObject {
     plant.takeOver("3.1/1");
     QCOMPARE(plant.line("What failed"), u"Host gamma, at 10000");
     QCOMPARE(plant.line("Noticed"), u"Within 900 ms");
-    QCOMPARE(plant.line("Failover"), u"Host beta took over the job for K1 at Me, after 40 ms");
+    QCOMPARE(plant.line("Failover"),
+             u"Host beta took over the job for lot K1 on tool Me, after 40 ms");
     QCOMPARE(plant.line("Full strength"), u"Not yet; one member short: emulsion");
     plant.post(20'000, "lot.step-finished", {{"order", "7"}});
     QVERIFY(plant.line("Failover").endsWith(u"the job has completed"));
