@@ -4,11 +4,14 @@
 #include <QFile>
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <algorithm>
 #include <csignal>
+#include <set>
 
 #include "deploy/driver/ports.h"
 #include "deploy/driver/run_directory.h"
 #include "deploy/driver/startup.h"
+#include "lab/free_port.h"
 #include "lab/site_tables.h"
 #include "lab/until.h"
 #include "tests/drills/own_network.h"
@@ -94,6 +97,24 @@ SiteId siteId(int site) {
   return SiteId{static_cast<std::uint16_t>(site)};
 }
 
+/// Returns an offset at which all ports of the plant are free, and claims them for this process.
+/// Without the claim, two tests that start together would choose the same ports.
+std::uint16_t claimPortOffset(config::PlantFile plant) {
+  constexpr std::uint16_t kStep = 100;
+  constexpr std::uint16_t kLastOffset = 15'000;
+  for (std::uint16_t offset = 0; offset <= kLastOffset; offset += kStep) {
+    std::set<int> ports;
+    for (const config::Site& site : plant.sites) ports.insert(site.port);
+    for (const config::Station& station : plant.stations)
+      ports.insert({station.port, station.port + test::kSecondPort});
+    if (std::ranges::all_of(ports, test::claim_port) && deploy::taken_ports(plant).empty())
+      return offset;
+    for (config::Site& site : plant.sites) site.port += kStep;
+    for (config::Station& station : plant.stations) station.port += kStep;
+  }
+  qFatal("no free ports for the plant");
+}
+
 /// Writes the plant file to `folder`, using free ports.
 deploy::Options optionsFor(const QTemporaryDir& folder, int clockFactor) {
   deploy::Options options;
@@ -106,8 +127,7 @@ deploy::Options optionsFor(const QTemporaryDir& folder, int clockFactor) {
   QFile file(QString::fromStdString(options.plant.string()));
   if (!file.open(QIODevice::WriteOnly) || file.write(text.c_str()) < 0) qFatal("no plant file");
   file.close();
-  const auto plant = required(config::read_plant_file(options.plant));
-  options.port_offset = deploy::free_port_offset(plant);
+  options.port_offset = claimPortOffset(required(config::read_plant_file(options.plant)));
   return options;
 }
 
