@@ -243,6 +243,17 @@ void EvidenceJudge::check_values(const scheduling::LotDetail::Step& step, const 
   if (step.missing_values == 0) return;
   if (has_names ? !outcome.has_all_events : !is_alone)
     return context_.exempt("needless-hold", "the values may have been lost or ambiguous", step.key);
+  // A value that equals the wafer's row from the tool's previous job looks like that old row.
+  const PhysicalJob* previous = nullptr;
+  for (const PhysicalJob& other : floor_.jobs()) {
+    if (&other == &job) break;
+    if (other.job.station == job.job.station && !other.values.empty()) previous = &other;
+  }
+  const auto is_repeated = [previous](const auto& each) {
+    return previous != nullptr && std::ranges::count(previous->values, each) > 0;
+  };
+  if (!missing.empty() && std::ranges::all_of(missing, is_repeated))
+    return context_.exempt("needless-hold", "the tool repeated a value exactly", step.key);
   context_.fail("needless-hold", "job {} lacks {} values that {} has reported", step.key,
                 step.missing_values, step.station);
 }
