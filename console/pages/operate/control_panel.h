@@ -1,4 +1,4 @@
-/// Draws the grids of controls that the rules of the Operate screen describe.
+/// Displays an Operate form as a grid of widgets.
 #pragma once
 
 #include <QWidget>

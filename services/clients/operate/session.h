@@ -126,7 +126,7 @@ class Session {
 
   // Defined in commands.cpp:
   std::string refusal_of(std::string_view name) const;
-  /// Returns true if the command applies to the selection, and has all of its entries.
+  /// Returns true if the command applies to the selection and its required fields are filled in.
   bool can_send(std::string_view name) const;
   void track_in();
   void track_out();

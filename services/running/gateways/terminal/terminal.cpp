@@ -75,7 +75,7 @@ task::Task<HttpResponse> Terminal::answer(HttpRequest request) {
 }
 
 std::optional<HttpResponse> Terminal::screen_request(const HttpRequest& request) const {
-  // Any other name may be an attacker's that resolves to this host.
+  // Reject unknown host names to prevent DNS rebinding.
   if (std::ranges::count(access_.host_names, host_name_of(request.header("host"))) == 0) {
     return plain_text(421,
                       "This terminal does not answer to that host name. Use the address that "
