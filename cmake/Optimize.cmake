@@ -1,4 +1,4 @@
-# Optimization levels by library (docs/build.md).
+# Optimization levels by library (cmake/README.md).
 #   HOT     optimized in every preset, even `quick`
 #   COLD    lightly optimized in `release`: code that runs at startup, once per user action, or only in tests
 # The `quick` preset leaves everything but HOT libraries unoptimized.

@@ -1,4 +1,4 @@
-# Precompiled headers, one for each kind of source: cmake/precompiled/KIND.h (docs/build.md). Sources must still include
+# Precompiled headers, one for each kind of source: cmake/precompiled/KIND.h (cmake/README.md). Sources must still include
 # what they use, because the linter compiles without them.
 set(COHORT_PRECOMPILED ${CMAKE_CURRENT_LIST_DIR}/precompiled)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")

@@ -4,7 +4,7 @@ add_subdirectory(driver)
 file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/share/cohort)
 file(CREATE_LINK ${CMAKE_CURRENT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/share/cohort/deploy SYMBOLIC)
 
-# The programs that each first use needs (docs/build.md).
+# The programs that each first use needs (cmake/README.md).
 function(add_program_group name)
   add_custom_target(${name})
   add_dependencies(${name} ${ARGN})

@@ -30,7 +30,7 @@ df -B1 --output=avail,size . | tail -n 1"""
 EXTRACT = """umask 027
 tar -C {data}/restore-{number} -xp {options}"""
 
-#: The marker tells the scheduling service that its data was restored (docs/protocol/job-starts.md).
+#: The marker tells the scheduling service that its data was restored (docs/rules/jobs.md).
 FINISH = """cd {data}
 echo {restore_id} > restore-{number}/site-{number}/restored
 {owner} restore-{number}/site-{number}

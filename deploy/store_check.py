@@ -1,4 +1,4 @@
-"""Opens the databases in a backup and checks their contents (docs/formats/store.md). Used by plant_backup.py."""
+"""Opens the databases in a backup and checks their contents (platform/store/README.md). Used by plant_backup.py."""
 import sqlite3
 import urllib.parse
 from contextlib import closing

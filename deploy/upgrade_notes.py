@@ -60,7 +60,7 @@ def profile_notes_for_0_3(profiles: Profiles) -> Iterator[str]:
         if has_event(profile, "measured"):
             yield f"{name}: limits apply to each wafer, and missing values hold the lot. If the tool samples wafers, set job.measured_wafers."
     if profiles:
-        yield "Lots are held if the end of a job cannot be attributed to that job (docs/protocol/tool-evidence.md)."
+        yield "Lots are held if the end of a job cannot be attributed to that job (docs/rules/jobs.md)."
 
 
 def gateway_notes_for_0_3(plant: Plant) -> Iterator[str]:

@@ -1,5 +1,5 @@
 /// Client interface of the sensor store, for queries and changes. Any member of the group "sensors"
-/// can answer (docs/protocol/sensors.md).
+/// can answer (sensors/README.md).
 ///
 ///     const sensors::Client store(process);
 ///     const sensors::ReadingsQuery question{"Ma.temperature", from, to};

@@ -1,5 +1,5 @@
 /// A job's wafer outcomes, and its measurements by quantity, lot, wafer and site, as they travel
-/// from the tool to the plant book (docs/protocol/measurements.md).
+/// from the tool to the plant book (docs/rules/process.md).
 #pragma once
 
 #include <algorithm>

@@ -1,5 +1,5 @@
 /// What simulated stations and their hosts call things in SECS/GEM messages
-/// (docs/formats/equipment.md).
+/// (stations/simulated/README.md).
 #pragma once
 
 #include <cstdint>

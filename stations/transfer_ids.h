@@ -1,5 +1,5 @@
 /// IDs and states shared by a transfer controller (SEMI E82) and its host. See
-/// docs/formats/equipment.md.
+/// stations/simulated/README.md.
 #pragma once
 
 #include <cstdint>

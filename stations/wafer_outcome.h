@@ -1,4 +1,4 @@
-/// What a job did to one wafer (docs/protocol/tool-evidence.md#wafers).
+/// What a job did to one wafer (docs/rules/jobs.md#wafers).
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-/// The table of features and the levels that enable them (docs/protocol/upgrades.md). A released
+/// The table of features and the levels that enable them (platform/base/levels.md). A released
 /// entry never changes. The names are not part of the stable interface.
 ///
 /// Include this file from source files where possible, so that a new entry rebuilds little.
@@ -101,7 +101,7 @@ inline constexpr Feature kResolvedDelays{4};
 inline constexpr Feature kAttachments{4};
 /// The limits on lots, stations and families are higher.
 inline constexpr Feature kLargePlants{4};
-/// The rules in docs/protocol/process-rules.md apply.
+/// The rules in docs/rules/process.md apply.
 inline constexpr Feature kProcessRules{4};
 /// Measurements are stored and checked by wafer.
 inline constexpr Feature kWaferValues{4};

@@ -5,7 +5,7 @@
 /// take slow and rare paths more often (instrument_run.h).
 ///
 /// A probe counts how often a rare path was reached. A mutant is a deliberate bug, switched on at
-/// run time, that the checker of a named property must catch (docs/testing.md).
+/// run time, that the checker of a named property must catch (tests/README.md).
 #pragma once
 
 #ifdef COHORT_INSTRUMENTED

@@ -1,6 +1,6 @@
 /// Compatibility levels. A level identifies the formats, messages and behaviour that all hosts of a
 /// plant support. Once every host has been upgraded, the next site view raises the level for all
-/// members at the same point. See docs/protocol/upgrades.md for how to add a feature.
+/// members at the same point. See platform/base/levels.md for how to add a feature.
 #pragma once
 
 #include <cstdint>

@@ -2,7 +2,7 @@
 /// delays a takeover from a failed process until that process can no longer act. Private to
 /// platform/client.
 /// Ensures: guarantee V11.
-/// Source: docs/protocol/clients.md.
+/// Source: platform/core/clients.md.
 #pragma once
 
 #include <functional>

@@ -34,7 +34,7 @@ class Outbox {
   /// So many of the oldest quiet multicasts have their numbers.
   void numbered(std::uint64_t number);
   /// Sends a request that has no answer, at once. Requires: the protocol allows this request
-  /// between the parts of a multicast (docs/formats/client-protocol.md).
+  /// between the parts of a multicast (platform/wire/client-protocol.md).
   void tell(const wire::ClientRequest& request);
   /// Sends a request that has no answer, after all earlier requests have left.
   void tell_in_order(const wire::ClientRequest& request);

@@ -1,5 +1,5 @@
 /// The toolkit's header in front of each message in a multicast's payload. Daemons carry it and do
-/// not read it (docs/formats/message.md).
+/// not read it (platform/wire/message.md).
 #pragma once
 
 #include <cstdint>

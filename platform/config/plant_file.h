@@ -162,9 +162,10 @@ std::filesystem::path log_directory(const PlantFile& plant, SiteId site);
 std::filesystem::path history_directory(const PlantFile& plant, SiteId site);
 /// What the disk has room for (store/space_page.h).
 std::filesystem::path space_path(const PlantFile& plant, SiteId site);
-/// Returns the file that identifies the site's last restore or data loss (docs/formats/store.md).
+/// Returns the file that identifies the site's last restore or data loss
+/// (platform/store/README.md).
 std::filesystem::path restore_marker_path(const PlantFile& plant, SiteId site);
-/// Returns the commit mark that lies beside a plant file (docs/formats/store.md).
+/// Returns the commit mark that lies beside a plant file (platform/store/README.md).
 std::filesystem::path outer_mark_path(const std::filesystem::path& plant_file);
 /// What some files may take in this plant, if they take `usual_bytes` at most in one whose plant
 /// file does not say how much there is for all (Plant::files_mb).

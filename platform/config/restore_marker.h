@@ -1,5 +1,5 @@
 /// The files `restored` and `losses` in a site's folder, which tell scheduling that the site has
-/// lost data (docs/formats/store.md). Private to Cohort's own programs. All functions block.
+/// lost data (platform/store/README.md). Private to Cohort's own programs. All functions block.
 #pragma once
 
 #include <cstdint>

@@ -4,7 +4,7 @@
 /// broken, the younger site is removed. With four or more sites, if only one site reports a member
 /// as unresponsive, removal is delayed to wait for a second report, because that site or link may
 /// just be overloaded.
-/// Source: docs/protocol/failure-detection.md.
+/// Source: platform/core/failure-detection.md.
 #pragma once
 
 #include <map>

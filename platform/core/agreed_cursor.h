@@ -5,7 +5,7 @@
 /// Ensures: what the cursor has reached is closed under causality, streams and places, and all of
 /// it is held here. If this site lives on in the next view, the cut therefore contains all of it
 /// (view-change.md#the-cut), and it is delivered here, ABCASTs in the order in which they were
-/// reached. Source: docs/protocol/durable.md.
+/// reached. Source: platform/core/durable.md.
 #pragma once
 
 #include <optional>

@@ -1,6 +1,6 @@
 /// Tracks each client's unread deliveries. A client with too large a backlog is marked as slow, and
 /// senders throughout the plant wait until it catches up or is excluded.
-/// Source: docs/protocol/flow.md, "Slow members".
+/// Source: platform/core/flow.md, "Slow members".
 #pragma once
 
 #include <cstddef>

@@ -2,7 +2,7 @@
 /// failures. Each change is submitted to the data plane, and the client receives a reply when it is
 /// delivered. The client's later requests are blocked until the epoch containing the change opens,
 /// so that no message overtakes the change.
-/// Source: docs/protocol/epochs.md.
+/// Source: platform/core/epochs.md.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 /// Handles client requests for logged groups: starting a log, adding checkpoints and reporting the
 /// outcome of durable updates. DurableLog owns the logs.
-/// Source: docs/protocol/durable.md.
+/// Source: platform/core/durable.md.
 #pragma once
 
 #include <cstdint>

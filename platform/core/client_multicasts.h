@@ -1,7 +1,7 @@
 /// Decides when multicasts from local clients may be sequenced, and forwards large ones in
 /// fragments as their parts arrive. The data plane assigns the sequence numbers and sends the
 /// messages.
-/// Source: docs/protocol/flow.md, "Large messages".
+/// Source: platform/core/flow.md, "Large messages".
 #pragma once
 
 #include <cstdint>

@@ -13,7 +13,7 @@
 /// | ClientTransfers | bytes from process to process |
 /// | OperatorRequests | changes of the plant, and views without a quorum |
 ///
-/// Source: docs/formats/client-protocol.md; docs/protocol/clients.md.
+/// Source: platform/wire/client-protocol.md; platform/core/clients.md.
 #pragma once
 
 #include <functional>

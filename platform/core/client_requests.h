@@ -1,7 +1,7 @@
 /// Queues each client's requests and executes them in order. A multicast is blocked until it can be
 /// assigned a sequence number. Requests that follow a change are blocked until the change's epoch
 /// opens. Also handles flush requests.
-/// Source: docs/protocol/clients.md.
+/// Source: platform/core/clients.md.
 #pragma once
 
 #include <cstdint>

@@ -2,7 +2,7 @@
 /// Other components of the client port produce the records. A client that violates the protocol is
 /// disconnected with an error message, without affecting other clients. Records are sent in a batch
 /// at the end of each step.
-/// Source: docs/protocol/clients.md.
+/// Source: platform/core/clients.md.
 #pragma once
 
 #include <functional>

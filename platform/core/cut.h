@@ -3,7 +3,7 @@
 /// Ensures: everything that an answering member has delivered lies inside the cut. The cut is
 /// closed under causality and under the known order. A hole is a number inside the cut whose
 /// message no answering member holds. The order is the longest known prefix, followed by the rest
-/// in causal order, each epoch before the next. Source: docs/protocol/view-change.md#the-cut.
+/// in causal order, each epoch before the next. Source: platform/core/view-change.md#the-cut.
 #pragma once
 
 #include <optional>

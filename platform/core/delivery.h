@@ -1,6 +1,6 @@
 /// Decides what is delivered next at this site: causal order by vectors, total order by places,
 /// epochs by number, and safe messages once their destinations hold them. Keeps no state of its
-/// own. Source: docs/protocol/delivery.md.
+/// own. Source: platform/core/delivery.md.
 #pragma once
 
 #include "platform/core/multicast.h"

@@ -5,7 +5,7 @@
 /// An update is durable once (1) more than half of the group's logging members have it on disk, and
 /// (2) a quorum of the view's sites has the marker on disk that lists these members. So after a
 /// total failure any quorum of sites knows the logs to wait for. A site's log keeps the order of
-/// delivery, markers included. Source: docs/protocol/durable.md; the rule of a restart:
+/// delivery, markers included. Source: platform/core/durable.md; the rule of a restart:
 /// wire/group_log.h.
 #pragma once
 

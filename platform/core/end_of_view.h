@@ -1,7 +1,7 @@
 /// Handles the end of a view at one site. The site reports which entries it holds, and the value
 /// agreed for the next view defines a cut up to which all surviving members deliver the same
 /// messages. Before delivering, the site fetches any missing entries within the cut.
-/// Source: docs/protocol/view-change.md, "The cut".
+/// Source: platform/core/view-change.md, "The cut".
 #pragma once
 
 #include <map>

@@ -2,7 +2,7 @@
 /// and keeps the epoch in which this site sends and the one that it delivers.
 ///
 /// Invariants: delivered <= sending <= delivered + 1; at most one opening is in flight in the
-/// plant. Source: docs/protocol/epochs.md.
+/// plant. Source: platform/core/epochs.md.
 #pragma once
 
 #include <deque>

@@ -5,7 +5,7 @@
 /// times are on this site's clock. The lease counts from when the echoed Status was sent, so an
 /// echo that waited in a buffer does not prolong it. If this site itself pauses, the pause is not
 /// counted as silence of the others, but it does not prolong the lease. Source:
-/// docs/protocol/failure-detection.md.
+/// platform/core/failure-detection.md.
 #pragma once
 
 #include <cstdint>

@@ -5,7 +5,7 @@
 /// Status lists its slow clients in the same record as what it has received. A sender that learns
 /// that its message was received therefore learns at the same time whether that made the receiver
 /// slow, and each origin exceeds the high water by at most one window. Source:
-/// docs/protocol/flow.md.
+/// platform/core/flow.md.
 #pragma once
 
 #include <set>

@@ -4,7 +4,7 @@
 ///
 /// A message has the destinations of the epoch in which it is numbered. Sites that have joined by
 /// then get all fragments first, and sites that have left get a drop. Fragments belong to a view; a
-/// new view begins anew. Source: docs/protocol/flow.md.
+/// new view begins anew. Source: platform/core/flow.md.
 #pragma once
 
 #include <functional>

@@ -4,8 +4,8 @@
 ///
 /// A question that names a new group is answered once this site has that group in its table. By
 /// then everything that was sent to an earlier group of the name is delivered here and written, and
-/// reads follow the writes before them. Source: docs/protocol/durable.md,
-/// docs/formats/group-log.md.
+/// reads follow the writes before them. Source: platform/core/durable.md,
+/// platform/wire/group-log.md.
 #pragma once
 
 #include <cstdint>

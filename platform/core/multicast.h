@@ -8,7 +8,7 @@
 /// replies mostly are, because no vector names such a number before another one follows it. A run
 /// of skips carries the vector of its last number, so that the sequencer orders no message ahead of
 /// its causes. It contains only numbers that may wait for these causes. Source:
-/// docs/protocol/cbcast.md.
+/// platform/core/cbcast.md.
 #pragma once
 
 #include <optional>

@@ -1,7 +1,7 @@
 /// Assigns sequence numbers to this site's multicasts, and determines when each may be sent and to
 /// which sites and processes. A large message is sent in fragments before it receives its sequence
 /// number.
-/// Source: docs/protocol/flow.md.
+/// Source: platform/core/flow.md.
 #pragma once
 
 #include <vector>

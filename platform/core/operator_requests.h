@@ -1,6 +1,6 @@
 /// Handles operator requests from local clients: changing hosts and timers, and forcing a site view
 /// without a quorum. Rejects requests from users who are not operators.
-/// Source: docs/protocol/hosts.md.
+/// Source: platform/core/hosts.md.
 #pragma once
 
 #include <cstdint>

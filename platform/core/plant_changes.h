@@ -3,7 +3,7 @@
 /// place, it is durable at a quorum, and it survives a total failure.
 ///
 /// The site that took a request keeps it and repeats it to the coordinator until a view has its
-/// outcome. The coordinator drops repeats. Single-threaded. Source: docs/protocol/hosts.md.
+/// outcome. The coordinator drops repeats. Single-threaded. Source: platform/core/hosts.md.
 #pragma once
 
 #include <optional>

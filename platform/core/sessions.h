@@ -5,7 +5,7 @@
 /// Invariants: (1) no frame of an older life of the peer is handed up; (2) frames of one channel
 /// are handed up once, in the order of sending; no order holds between the channels; (3) two lives
 /// with the same number, as a host has that lost its disk, share no session. Source:
-/// docs/protocol/session.md.
+/// platform/core/session.md.
 #pragma once
 
 #include <array>

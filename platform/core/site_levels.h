@@ -1,6 +1,6 @@
 /// Tracks the compatibility level (base/levels.h) that each site supports. A view uses the highest
 /// level that all hosts of the plant support.
-/// Source: docs/protocol/upgrades.md.
+/// Source: platform/base/levels.md.
 #pragma once
 
 #include <cstdint>

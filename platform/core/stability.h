@@ -1,6 +1,6 @@
 /// What each site of the view is known to hold, from its Status frames. It decides what may be
 /// freed, when a safe message may be delivered, and when a flush is complete. A site holds what its
-/// daemon has received without a gap; skips count as received. Source: docs/protocol/stability.md.
+/// daemon has received without a gap; skips count as received. Source: platform/core/stability.md.
 #pragma once
 
 #include <cstdint>

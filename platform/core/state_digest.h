@@ -3,7 +3,7 @@
 ///
 /// Each class with such state adds it in its add_to(). Excluded is what is for people only, what
 /// follows from other members, and what cannot matter any more. Times count by their distance from
-/// now. Requires: all sites of a plant that is compared have one clock. Source: docs/testing.md
+/// now. Requires: all sites of a plant that is compared have one clock. Source: tests/README.md
 /// "Every order".
 #pragma once
 

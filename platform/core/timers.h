@@ -1,6 +1,6 @@
 /// The timers of the protocols that an operator may change while the plant runs. They are part of
 /// the plant record, so all members of a view use the same ones from its install on.
-/// Source: docs/protocol/hosts.md.
+/// Source: platform/core/hosts.md.
 #pragma once
 
 #include <span>

@@ -4,7 +4,7 @@
 /// The sequencer's cursor goes through every origin's stream in causal order and gives a place to
 /// each ABCAST, even if its own site is no destination. It enters an epoch only after all markers
 /// of the one before. So the order has no cycle over all groups, extends causality, and keeps the
-/// epochs apart. Source: docs/protocol/abcast.md.
+/// epochs apart. Source: platform/core/abcast.md.
 #pragma once
 
 #include <cstdint>

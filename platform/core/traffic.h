@@ -1,6 +1,6 @@
 /// What this life of a site has sent for its clients, counted when it is numbered. For operators,
-/// and for the test of what each call of the toolkit costs (docs/costs.md). No decision depends on
-/// it.
+/// and for the test of what each call of the toolkit costs (platform/tools/costs.md). No decision
+/// depends on it.
 #pragma once
 
 #include <cstddef>

@@ -8,7 +8,7 @@
 /// 3. A promise includes the previously accepted value.
 /// 4. In an active view, a member receives a promise only if all older members are suspected or
 ///    leaving, so two members cannot outbid each other forever.
-/// Source: docs/protocol/view-change.md.
+/// Source: platform/core/view-change.md.
 #pragma once
 
 #include <map>

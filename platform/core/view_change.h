@@ -12,7 +12,7 @@
 /// - ViewForming, ViewOverride: views formed while none works, by a quorum or by an operator;
 /// - ViewLeases, SiteLevels: how long removed sites may act; which release all hosts have.
 ///
-/// Source: docs/protocol/view-change.md.
+/// Source: platform/core/view-change.md.
 #pragma once
 
 #include <functional>

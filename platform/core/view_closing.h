@@ -3,7 +3,7 @@
 /// the entries that this site is missing and serves other sites' requests. It fetches twice per
 /// view change: before the proposal, because all voters must hold the entire cut, and after the
 /// decision. The decided view is installed as soon as the cut is complete.
-/// Source: docs/protocol/view-change.md.
+/// Source: platform/core/view-change.md.
 #pragma once
 
 #include <functional>

@@ -4,7 +4,7 @@
 /// file if there is no such view. The ballot starts immediately if all voters are present, or after
 /// a delay if only a quorum is present. This class decides when the ballot may start and which
 /// sites vote.
-/// Source: docs/protocol/view-change.md.
+/// Source: platform/core/view-change.md.
 #pragma once
 
 #include <optional>

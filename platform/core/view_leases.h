@@ -2,8 +2,8 @@
 /// echo that it received from a quorum. The next view, and any process that takes over the site's
 /// work, wait for the lease to expire. A view can change the lease duration; members use the
 /// previous duration until they install that view.
-/// Source: docs/protocol/failure-detection.md, hosts.md; guarantees V10 and V11 in
-/// docs/guarantees.md.
+/// Source: platform/core/failure-detection.md, hosts.md; guarantees V10 and V11 in
+/// platform/guarantees.md.
 #pragma once
 
 #include <set>

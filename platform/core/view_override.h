@@ -1,7 +1,7 @@
 /// Forms a view without a quorum at an operator's request, for a plant that has permanently lost
 /// its quorum. The forced view has a higher number than any view formed independently of it, so the
 /// sites in those views restart and join the forced view.
-/// Source: docs/protocol/view-change.md, "Forcing a view".
+/// Source: platform/core/view-change.md, "Forcing a view".
 #pragma once
 
 #include <optional>

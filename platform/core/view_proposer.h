@@ -7,7 +7,7 @@
 /// - propose: a quorum durably accepts the value, which decides it;
 /// - leases: the proposer waits for the leases of excluded sites to expire;
 /// - commit: the decided view is sent to every site.
-/// Source: docs/protocol/view-change.md.
+/// Source: platform/core/view-change.md.
 #pragma once
 
 #include <functional>

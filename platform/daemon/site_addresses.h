@@ -13,7 +13,7 @@ namespace cohort::daemon {
 std::vector<wire::Host> hosts_of(const config::PlantFile& plant);
 
 /// Atomically replaces the addresses in a site's view log with those in the plant file. All sites
-/// must be stopped, and each must adopt the same file (docs/protocol/hosts.md). The caller holds
+/// must be stopped, and each must adopt the same file (platform/core/hosts.md). The caller holds
 /// the site's lock file. Returns false if no address differed. Errors: kInvalidArgument (the file
 /// omits a stored site), kCorrupt, kIo. Blocks: for the disk.
 Result<bool> adopt_addresses(const config::PlantFile& plant, SiteId site);

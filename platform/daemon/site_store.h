@@ -1,4 +1,4 @@
-/// Opens a site's store at startup, and proves that it has lost nothing (docs/formats/store.md).
+/// Opens a site's store at startup, and proves that it has lost nothing (platform/store/README.md).
 #pragma once
 
 #include <memory>

@@ -4,9 +4,9 @@
 /// The site with the higher number chooses the path and announces it there ("use"). From then on
 /// both ends send on that path and drop what still arrives on the other one. For the layer above
 /// this is a new connection, and its session neither loses nor repeats frames
-/// (docs/protocol/session.md). If there are two paths, each carries a heartbeat every kPathPing. A
+/// (platform/core/session.md). If there are two paths, each carries a heartbeat every kPathPing. A
 /// path is given up if it has been silent for kPathSilence longer than the other one. A pause of
-/// either host silences both paths, so it causes no change. Format: docs/formats/frame.md.
+/// either host silences both paths, so it causes no change. Format: platform/wire/frame.md.
 #pragma once
 
 #include <functional>

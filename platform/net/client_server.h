@@ -1,5 +1,5 @@
 /// The daemon's Unix socket. It accepts client processes and exchanges records with them, through
-/// shared memory if the client asks for it (docs/formats/client-protocol.md), and limits how much
+/// shared memory if the client asks for it (platform/wire/client-protocol.md), and limits how much
 /// may wait for each. A client that sends invalid data or does not read is closed with a reason;
 /// the others are not affected. Handlers are called only from the loop.
 #pragma once

@@ -1,5 +1,5 @@
 /// Cuts a stream of bytes into frames: a length (4 bytes, little-endian), then as many bytes
-/// (docs/formats/frame.md). Pure. Used for sites and for clients.
+/// (platform/wire/frame.md). Pure. Used for sites and for clients.
 #pragma once
 
 #include <array>

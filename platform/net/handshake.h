@@ -1,4 +1,4 @@
-/// The first frame of every connection between sites, and its answer (docs/formats/frame.md).
+/// The first frame of every connection between sites, and its answer (platform/wire/frame.md).
 #pragma once
 
 #include <cstdint>

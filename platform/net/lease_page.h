@@ -1,5 +1,5 @@
 /// A page of memory in which the daemon publishes the end of the site's lease to one client
-/// (docs/formats/client-protocol.md). So a change applies even to records that the client has not
+/// (platform/wire/client-protocol.md). So a change applies even to records that the client has not
 /// read yet, and the lease still runs out if the daemon has died (guarantee V11).
 ///
 /// One writer and one reader, in two processes on the same host and thus with the same clock. No

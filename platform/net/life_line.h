@@ -2,7 +2,7 @@
 /// robust futex in the memory that the client writes. When the thread that holds it ends, for
 /// whatever reason, the kernel marks the futex and wakes its waiters. It closes the process's
 /// sockets only after it has released its memory, which takes milliseconds
-/// (docs/formats/client-protocol.md).
+/// (platform/wire/client-protocol.md).
 ///
 /// The two processes do not trust each other: a client can only end its own link by what it writes
 /// there. Source: Linux, Documentation/locking/robust-futex-ABI.rst.

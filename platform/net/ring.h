@@ -1,5 +1,5 @@
 /// One direction of a client's shared memory: a ring buffer with one writer and one reader, in two
-/// processes that do not trust each other (docs/formats/client-protocol.md).
+/// processes that do not trust each other (platform/wire/client-protocol.md).
 ///
 /// Invariants: both positions only grow; written - read <= size. Each end keeps its own position in
 /// its own memory, and accepts the other's only if it is possible. So whatever the other end writes

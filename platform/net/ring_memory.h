@@ -1,5 +1,5 @@
 /// The shared memory of one client: two rings, and an eventfd for each end. The daemon creates them
-/// and passes them to the client over its Unix socket (docs/formats/client-protocol.md).
+/// and passes them to the client over its Unix socket (platform/wire/client-protocol.md).
 #pragma once
 
 #include <array>

@@ -1,7 +1,7 @@
 /// The connections of one site to all others: control, data and transfer to each, over one or two
 /// network paths. Lost connections are re-established for ever. Of two sites, the one with the
-/// higher number connects, so that attempts cannot cross (docs/formats/frame.md). When a link comes
-/// up, all links that are still down are retried, so a site regains its links together.
+/// higher number connects, so that attempts cannot cross (platform/wire/frame.md). When a link
+/// comes up, all links that are still down are retried, so a site regains its links together.
 ///
 /// When a connection ends, the other host is asked at once whether a process still listens there.
 /// The link is then reported as down, with the answer: if the connection is refused, the daemon's

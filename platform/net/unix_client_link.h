@@ -1,5 +1,5 @@
 /// A client process's connection to its site's daemon: shared memory if the daemon grants it,
-/// otherwise the Unix socket alone (docs/formats/client-protocol.md).
+/// otherwise the Unix socket alone (platform/wire/client-protocol.md).
 #pragma once
 
 #include <filesystem>

@@ -1,4 +1,4 @@
-/// A workstation's TLS connection to the gateway of one site (docs/formats/client-protocol.md).
+/// A workstation's TLS connection to the gateway of one site (platform/wire/client-protocol.md).
 /// Private to Cohort's own programs.
 #pragma once
 

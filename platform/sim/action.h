@@ -1,6 +1,6 @@
 /// One event that a run causes in its plant: a fault, the end of a fault, or an operation of a
 /// process. The nemesis, the workloads and a scenario's script all act through Actions. So the run
-/// of a seed can be written down as a scenario and then reduced (docs/formats/scenario.md).
+/// of a seed can be written down as a scenario and then reduced (platform/sim/scenario.md).
 #pragma once
 
 #include <cstdint>

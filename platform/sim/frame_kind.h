@@ -1,4 +1,4 @@
-/// The kind of a frame between two sites, by its name in docs/formats/frame.md, such as
+/// The kind of a frame between two sites, by its name in platform/wire/frame.md, such as
 /// "WEDGE-ANSWER". A frame of a stream is named after the most important number in it: MESSAGE,
 /// HEADER, MARKER or SKIP.
 #pragma once

@@ -27,7 +27,7 @@ class RestartWatch {
   /// release whose views carry no markers.
   void on_durable_in_old_release(std::vector<SiteId> view) { old_views_.insert(std::move(view)); }
   /// True if a quorum of such a view is absent. Guarantee D2 does not cover a restart then, because
-  /// only the absent sites may hold the newest marker (docs/protocol/durable.md).
+  /// only the absent sites may hold the newest marker (platform/core/durable.md).
   bool marker_may_be_unknown(const std::vector<SiteLife>& present) const;
   const std::vector<checkers::Violation>& violations() const { return violations_; }
 

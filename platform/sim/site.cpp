@@ -397,7 +397,7 @@ void Site::carry_out(core::Effect effect) {
   }
 }
 
-/// Reports frames that are longer than a connection allows (docs/formats/frame.md).
+/// Reports frames that are longer than a connection allows (platform/wire/frame.md).
 void Site::send(core::SendFrame frame) {
   const SiteId to = frame.site;
   const core::Channel channel = frame.channel;

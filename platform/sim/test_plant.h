@@ -91,9 +91,9 @@ class TestPlant {
   /// Virtual time since the start of the plant.
   Duration now() { return world_.queue().now(); }
 
-  /// Ends the run and checks its history against all promises of docs/guarantees.md. Returns a text
-  /// for each violation; empty: there is none. Call it once, at the end, when no operation is in
-  /// progress.
+  /// Ends the run and checks its history against all promises of platform/guarantees.md. Returns a
+  /// text for each violation; empty: there is none. Call it once, at the end, when no operation is
+  /// in progress.
   std::vector<std::string> judge();
 
  private:

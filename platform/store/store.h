@@ -1,5 +1,5 @@
 /// Stable storage as its users see it: a log of records that survive a crash once their append has
-/// been reported done (docs/formats/store.md). In memory for the simulator and tests, SQLite for
+/// been reported done (platform/store/README.md). In memory for the simulator and tests, SQLite for
 /// real. Single-threaded towards its user.
 #pragma once
 

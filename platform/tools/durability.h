@@ -1,6 +1,6 @@
 /// Finds out whether a process's durable update is on enough disks to survive a total failure. The
 /// daemon reports it. If a view change prevents the report, a later update shows it. Source:
-/// docs/protocol/durable.md. Private to platform/tools.
+/// platform/core/durable.md. Private to platform/tools.
 #pragma once
 
 #include <memory>

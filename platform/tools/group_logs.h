@@ -1,5 +1,5 @@
 /// Reads the logs that the sites' daemons keep for groups. A process can read them at any site that
-/// is up, even if no member runs there (docs/formats/group-log.md). Private to platform/tools.
+/// is up, even if no member runs there (platform/wire/group-log.md). Private to platform/tools.
 #pragma once
 
 #include <memory>

@@ -1,5 +1,5 @@
 /// Transactions over several groups (two-phase commit, presumed abort): the table in which the
-/// deciding group remembers its decisions. Pure. State table: docs/protocol/transactions.md.
+/// deciding group remembers its decisions. Pure. State table: platform/tools/transactions.md.
 #pragma once
 
 #include <cstdint>

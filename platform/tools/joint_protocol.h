@@ -1,5 +1,5 @@
 /// The messages between a transaction's process and its groups, for transactions over several
-/// groups. Private to platform/tools. State table: docs/protocol/transactions.md.
+/// groups. Private to platform/tools. State table: platform/tools/transactions.md.
 #pragma once
 
 #include "platform/client/process.h"

@@ -12,7 +12,7 @@
 ///     total failure, and fewer logs are there     the process waits for the others, or for an
 ///                                                 operator's decision
 ///
-/// Source: docs/protocol/durable.md. The rule is in wire/group_log.h.
+/// Source: platform/core/durable.md. The rule is in wire/group_log.h.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 /// Lets an operator inspect and restart a logged group that is waiting for permanently lost logs
 /// after a total failure. Private to Cohort's own programs.
-/// Source: docs/protocol/durable.md, "Forced recovery".
+/// Source: platform/core/durable.md, "Forced recovery".
 #pragma once
 
 #include <cstdint>

@@ -49,7 +49,7 @@ struct NewsOptions {
   /// True if postings may be delayed by up to 100 ms, so that one message carries several.
   bool is_batched = false;
   /// Number of the posting after which to start, instead of with the back issues. This reaches
-  /// further back (docs/protocol/news.md). Earlier back issues may still arrive after a failover.
+  /// further back (platform/tools/news.md). Earlier back issues may still arrive after a failover.
   std::optional<std::uint64_t> after = std::nullopt;
   /// The service that assigned that number. Any other service starts with its oldest posting.
   GroupId group = {};

@@ -1,5 +1,5 @@
 /// The replicated state of the news service: the latest postings and the subscriptions. Pure. All
-/// members make the same calls in the same order (docs/protocol/news.md). NewsDesk manages it for
+/// members make the same calls in the same order (platform/tools/news.md). NewsDesk manages it for
 /// them.
 #pragma once
 

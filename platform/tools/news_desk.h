@@ -1,7 +1,7 @@
 /// News (paper section 3.9), for members of the service. The desk numbers postings, keeps back
 /// issues, and sends each subscriber the postings of its subjects once and in order, even if
 /// members fail (guarantee W1). Posters and subscribers use news.h. State tables:
-/// docs/protocol/news.md.
+/// platform/tools/news.md.
 #pragma once
 
 #include <functional>

@@ -1,5 +1,5 @@
 /// The messages between posters and subscribers of news (platform/tools/news.h) and the members of
-/// the news service (services/running/news). State table: docs/protocol/news.md.
+/// the news service (services/running/news). State table: platform/tools/news.md.
 ///
 /// How each posting arrives once and in order: it gets one number, the same at all members. One
 /// member serves a subscription: a member at the subscriber's site, otherwise the oldest. It sends

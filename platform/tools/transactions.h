@@ -4,7 +4,7 @@
 /// Every member has all items and locks; add the tool to the StateTransfer as a domain. A
 /// transaction's writes stay in its own process until it commits. Then one ordered multicast sends
 /// all of them to the members, which all decide alike. So no second phase is needed within a group.
-/// State tables: docs/protocol/transactions.md.
+/// State tables: platform/tools/transactions.md.
 ///
 /// Cost: begin is free; the first use of an item 1 ABCAST, to which all members reply if a client
 /// asks; further uses are free; commit of an outermost transaction 1 ABCAST; commit of an inner

@@ -1,5 +1,5 @@
 /// A state on its way to a joiner: the encoded domains in one byte string, which is cut into blocks
-/// and joined again (docs/formats/transfer.md). Pure.
+/// and joined again (platform/tools/transfer.md). Pure.
 #pragma once
 
 #include <cstdint>

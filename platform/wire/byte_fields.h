@@ -1,4 +1,4 @@
-/// Binary serialization (docs/formats/codec.md) from one field list for both reading and writing.
+/// Binary serialization (platform/wire/codec.md) from one field list for both reading and writing.
 ///
 ///     void fields(auto& io, Of<Hold> auto& x) {  // in Hold's namespace, found by ADL
 ///       io(x.number, at_most(256, x.reason), at_most(16, x.slots));

@@ -1,6 +1,6 @@
 /// Limits and field names that supplement client_protocol.h: slots reserved for operators, and
-/// replies that are too long for one record (docs/protocol/clients.md,
-/// docs/formats/client-protocol.md).
+/// replies that are too long for one record (platform/core/clients.md,
+/// platform/wire/client-protocol.md).
 #pragma once
 
 #include <cstddef>

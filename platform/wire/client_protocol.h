@@ -1,5 +1,5 @@
 /// The records that a client process and its site's daemon exchange, one a frame, over a link that
-/// keeps order and boundaries (docs/formats/client-protocol.md).
+/// keeps order and boundaries (platform/wire/client-protocol.md).
 ///
 /// No record names its sender: the daemon takes the address from the connection, so that a process
 /// cannot send under another one's name.

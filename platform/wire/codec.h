@@ -1,7 +1,7 @@
 /// The byte encoding of all frames, messages and records.
 ///
 /// Integers are unsigned LEB128 varints unless fixed; signed ones are zig-zag; text and byte
-/// strings start with their length. Grammar: docs/formats/codec.md.
+/// strings start with their length. Grammar: platform/wire/codec.md.
 #pragma once
 
 #include <algorithm>

@@ -1,5 +1,5 @@
 /// The log that a site keeps on its disk for a group whose members log their updates
-/// (docs/formats/group-log.md). There is one log for each site and group name, with its records in
+/// (platform/wire/group-log.md). There is one log for each site and group name, with its records in
 /// the order of writing.
 #pragma once
 

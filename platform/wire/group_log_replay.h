@@ -1,5 +1,5 @@
 /// Reads the state and the updates from a group's log, so that the group can restart after all its
-/// members have failed; and shortens logs (docs/formats/group-log.md). Pure.
+/// members have failed; and shortens logs (platform/wire/group-log.md). Pure.
 #pragma once
 
 #include <cstdint>

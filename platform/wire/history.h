@@ -1,6 +1,6 @@
 /// A record of a history: one event that a process saw at its interface to the platform. The
 /// simulator and real processes write the same records, and the same checkers read them
-/// (docs/formats/history.md).
+/// (platform/wire/history.md).
 #pragma once
 
 #include <cstdint>
@@ -28,7 +28,7 @@ enum class HistoryKind : std::uint8_t {
   kFlushEnd = 10,   ///< `token`
   kServing = 11,    ///< `view` = 1 serving, 0 not
   /// Written by a tool: `text` names the event ("cc.act", "cc.result", "transfer.done" ...);
-  /// docs/formats/history.md explains `token` and `digest` for each.
+  /// platform/wire/history.md explains `token` and `digest` for each.
   kNote = 12,
   /// It asks to create, join, leave or kill a group: `text` names the request, `group` the group of
   /// the last two.

@@ -1,5 +1,5 @@
 /// Converts the client protocol's records into history records. Recorders of real and of simulated
-/// processes share it (docs/formats/history.md).
+/// processes share it (platform/wire/history.md).
 ///
 /// The recorder fills in process, sequence and time.
 #pragma once

@@ -1,6 +1,6 @@
 /// Log markers, which list the sites that keep a log for a group. Each site view includes the
 /// newest markers, so that its members can determine which logs to wait for even if all sites that
-/// wrote a marker are down (docs/protocol/durable.md).
+/// wrote a marker are down (platform/core/durable.md).
 #pragma once
 
 #include <cstdint>

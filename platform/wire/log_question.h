@@ -1,5 +1,5 @@
 /// A process's question about a group's log to a site's daemon, and the answer. Both are sent as
-/// the bytes of a Direct record, to the daemon's own address (docs/formats/group-log.md).
+/// the bytes of a Direct record, to the daemon's own address (platform/wire/group-log.md).
 #pragma once
 
 #include <cstdint>

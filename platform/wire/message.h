@@ -84,7 +84,7 @@ class Message {
   /// The fields in the order in which they were first set.
   const std::vector<std::pair<std::string, Value>>& fields() const { return fields_; }
 
-  /// Format: docs/formats/message.md.
+  /// Format: platform/wire/message.md.
   Bytes encode() const;
   /// Appends the same bytes to `out`.
   void encode_to(Encoder& out) const;

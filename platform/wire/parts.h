@@ -1,5 +1,5 @@
 /// Cuts large payloads into records of at most limits::kPartBytes of payload each, and joins them
-/// again, on a link between a client and its daemon (docs/formats/client-protocol.md).
+/// again, on a link between a client and its daemon (platform/wire/client-protocol.md).
 #pragma once
 
 #include <optional>

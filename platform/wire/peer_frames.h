@@ -1,5 +1,5 @@
 /// The encoding of each frame between daemons: an overload of put() and one of get() for each.
-/// Private to the wire library; docs/formats/frame.md has the format.
+/// Private to the wire library; platform/wire/frame.md has the format.
 #pragma once
 
 #include "platform/wire/codec.h"

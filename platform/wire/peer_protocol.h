@@ -1,4 +1,4 @@
-/// The frames between the protocols processes of two sites (docs/formats/frame.md).
+/// The frames between the protocols processes of two sites (platform/wire/frame.md).
 ///
 /// Each frame is sent in an envelope of the session, which holds the frame's number in the session
 /// (0: neither numbered nor repeated) and the last number received from the other end. Frames that

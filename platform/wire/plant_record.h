@@ -1,5 +1,5 @@
 /// The hosts and timers on which all sites of a plant have agreed, and the operators' requests to
-/// change them (docs/protocol/hosts.md). The record is a part of every site view's value. So it is
+/// change them (platform/core/hosts.md). The record is a part of every site view's value. So it is
 /// durable, survives a total failure, and a joining site receives it with its first view.
 #pragma once
 

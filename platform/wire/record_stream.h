@@ -1,5 +1,5 @@
 /// Client records in a byte stream: a length (4 bytes, little-endian), then the record
-/// (docs/formats/frame.md). They are encoded in place, without a copy of each record.
+/// (platform/wire/frame.md). They are encoded in place, without a copy of each record.
 #pragma once
 
 #include <optional>

@@ -2,7 +2,7 @@
 ///
 /// Every member computes these texts on its own and stores them in replicated state. Members of
 /// different releases must produce the same bytes, so a released wording stays in use until all
-/// hosts are upgraded (docs/protocol/upgrades.md).
+/// hosts are upgraded (platform/base/levels.md).
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 /// Encodes many numbers of one origin's stream in one frame: all that a site numbers in one step
 /// travels to a peer together, and fields that equal those of the number before are left out
-/// (docs/formats/frame.md).
+/// (platform/wire/frame.md).
 #pragma once
 
 #include <cstdint>

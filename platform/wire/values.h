@@ -1,5 +1,5 @@
 /// Formats an object's values as text and lists those that a command changed, for the audit trail
-/// (docs/formats/audit.md). The output is identical on all members.
+/// (services/running/operators/audit.md). The output is identical on all members.
 ///
 ///     Values before = values_of(alarm);
 ///     alarm.acknowledge("anna");

@@ -1,5 +1,5 @@
 /// The data of membership changes: changes of groups, openings of epochs, and the value that the
-/// sites agree on for the next site view (docs/protocol/epochs.md, docs/protocol/view-change.md).
+/// sites agree on for the next site view (platform/core/epochs.md, platform/core/view-change.md).
 /// They are sent between sites and stored in the view log.
 #pragma once
 
@@ -220,7 +220,7 @@ Report decode_report(Decoder& in);
 SiteVector decode_site_vector(Decoder& in);
 Destinations decode_destinations(Decoder& in);
 
-// ---- the view log (docs/formats/view-log.md)
+// ---- the view log (platform/wire/view-log.md)
 
 /// A committed view, a value accepted under a ballot, or a ballot promised while forming.
 struct ViewLogRecord {

@@ -1,5 +1,5 @@
 /// Additions to the client protocol for workstations, which connect through a gateway
-/// (docs/formats/client-protocol.md).
+/// (platform/wire/client-protocol.md).
 #pragma once
 
 #include <array>

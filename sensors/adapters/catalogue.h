@@ -1,5 +1,5 @@
 /// The store's main file: sensors, the list of volumes, the journal and the horizons
-/// (docs/formats/sensor-store.md). A volume's changes count only once the catalogue records them.
+/// (sensors/store/sensor-store.md). A volume's changes count only once the catalogue records them.
 /// Private to this folder.
 #pragma once
 

@@ -41,7 +41,7 @@ using Change = std::variant<DeclareChange, ReadingBatch, EventChange, ProgressCh
 /// Readings by sensor, sorted by time, with one for each timestamp.
 using SeriesBySensor = std::map<SensorId, std::vector<Reading>>;
 
-/// A batch as the journal has it (docs/formats/sensor-store.md): before there are enough readings
+/// A batch as the journal has it (sensors/store/sensor-store.md): before there are enough readings
 /// of a sensor for a chunk.
 Bytes encode_journal(const ReadingBatch& batch);
 /// Errors: kMalformed.

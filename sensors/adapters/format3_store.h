@@ -1,5 +1,5 @@
 /// Read-only access to the files of releases 0.1 to 0.3, for their conversion
-/// (docs/formats/sensor-store.md#format-3). Private to this folder.
+/// (sensors/store/sensor-store.md#format-3). Private to this folder.
 #pragma once
 
 #include <filesystem>

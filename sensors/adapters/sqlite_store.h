@@ -1,5 +1,5 @@
-/// The store in SQLite files (docs/formats/sensor-store.md), written by a thread of its own so that
-/// a slow disk never delays the receiver of readings.
+/// The store in SQLite files (sensors/store/sensor-store.md), written by a thread of its own so
+/// that a slow disk never delays the receiver of readings.
 #pragma once
 
 #include <filesystem>

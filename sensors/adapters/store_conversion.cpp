@@ -1,5 +1,5 @@
 // The part of StoreWriter that converts a store of format 3
-// (docs/formats/sensor-store.md#format-3).
+// (sensors/store/sensor-store.md#format-3).
 #include <fmt/format.h>
 
 #include <algorithm>

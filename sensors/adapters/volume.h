@@ -1,5 +1,5 @@
 /// One file with the chunks and events of a period, and their hourly digests
-/// (docs/formats/sensor-store.md). Private to this folder.
+/// (sensors/store/sensor-store.md). Private to this folder.
 #pragma once
 
 #include <compare>

@@ -1,4 +1,4 @@
-/// Keeps the stored run statistics up to date (docs/protocol/runs.md#stored-statistics). Every
+/// Keeps the stored run statistics up to date (sensors/runs/README.md#stored-statistics). Every
 /// member checks the hours that have changed in its store, and multicasts what is missing or
 /// outdated.
 #pragma once

@@ -1,5 +1,5 @@
 /// One member of the group "sensors": collects its share of the stations, and stores what all
-/// members collect (docs/protocol/sensors.md).
+/// members collect (sensors/README.md).
 #pragma once
 
 #include <functional>

@@ -1,5 +1,5 @@
 /// Listens to one station's readings: the host at its port for data, with a trace of its sensors
-/// (docs/formats/equipment.md).
+/// (stations/simulated/README.md).
 #pragma once
 
 #include <functional>

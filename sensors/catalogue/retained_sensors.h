@@ -1,5 +1,5 @@
 /// Remembers the sensors that may have had readings which no withdrawal has covered
-/// (docs/protocol/sensors.md#removing-unused-sensors). This is logged group state.
+/// (sensors/README.md#removing-unused-sensors). This is logged group state.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 /// What people have set for sensors: the plant's name of each, and the scale and unit in which its
-/// readings are stored (docs/protocol/sensors.md). Pure: the same changes in the same order give
+/// readings are stored (sensors/README.md). Pure: the same changes in the same order give
 /// the same register at every member, whatever its store holds.
 #pragma once
 

@@ -1,5 +1,5 @@
-/// Describes changes to sensors for the audit trail (docs/formats/audit.md). The output is
-/// identical on all members.
+/// Describes changes to sensors for the audit trail (services/running/operators/audit.md). The
+/// output is identical on all members.
 #pragma once
 
 #include <map>

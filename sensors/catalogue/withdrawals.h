@@ -1,4 +1,4 @@
-/// Tracks past withdrawals and the imports that can still be withdrawn (docs/protocol/sensors.md).
+/// Tracks past withdrawals and the imports that can still be withdrawn (sensors/README.md).
 /// This is logged group state, identical on all members.
 #pragma once
 

@@ -7,7 +7,7 @@
 
 namespace cohort::sensors {
 
-/// The catalogue's file; the volumes are beside it (docs/formats/sensor-store.md).
+/// The catalogue's file; the volumes are beside it (sensors/store/sensor-store.md).
 inline std::filesystem::path store_file(const config::PlantFile& plant, SiteId site) {
   return config::site_directory(plant, site) / "sensors" / "sensors.db";
 }

@@ -1,5 +1,5 @@
 /// Reads the annotation that assigns a lot's measurements to its wafers
-/// (docs/protocol/measurements.md#sensor-history).
+/// (docs/rules/process.md#sensor-history).
 #pragma once
 
 #include <optional>

@@ -1,5 +1,5 @@
 /// The layout of a tool's log: the options that describe it, and the file that stores them
-/// (docs/formats/log-layouts.md).
+/// (docs/formats/tables.md).
 #pragma once
 
 #include <cstdint>

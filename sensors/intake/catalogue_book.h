@@ -1,5 +1,5 @@
 /// People's changes to the sensor store, which outlive all its members: the register of sensors,
-/// their limits, the processes that may import, and what was taken back (docs/protocol/sensors.md).
+/// their limits, the processes that may import, and what was taken back (sensors/README.md).
 /// Pure.
 #pragma once
 

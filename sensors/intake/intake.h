@@ -1,5 +1,5 @@
 /// The common state of the members of the group "sensors": each station's collector, how far each
-/// sensor's readings have come, and so the content of every store (docs/protocol/sensors.md).
+/// sensor's readings have come, and so the content of every store (sensors/README.md).
 #pragma once
 
 #include <functional>

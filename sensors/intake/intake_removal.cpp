@@ -1,4 +1,4 @@
-// Removal of sensors that have no data (docs/protocol/sensors.md#removing-unused-sensors).
+// Removal of sensors that have no data (sensors/README.md#removing-unused-sensors).
 #include "sensors/intake/intake.h"
 
 namespace cohort::sensors {

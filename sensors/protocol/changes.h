@@ -30,7 +30,7 @@ namespace cohort::sensors {
 /// bad
 ///   readings. Only members send it, with feature::kLotRecords
 ///
-/// "withdraw" and {stretches} require level 2 (docs/protocol/upgrades.md).
+/// "withdraw" and {stretches} require level 2 (platform/base/levels.md).
 struct ChangeRequest {
   struct Part {
     std::string sensor;

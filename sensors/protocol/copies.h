@@ -1,5 +1,5 @@
 /// Messages with which a member copies chunks and events from another
-/// (docs/protocol/sensors.md#catching-up). They require feature::kLongHistory.
+/// (sensors/README.md#catching-up). They require feature::kLongHistory.
 #pragma once
 
 #include <optional>

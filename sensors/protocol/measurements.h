@@ -1,5 +1,5 @@
 /// The values of one quantity in one job, which scheduling sends to the sensor history
-/// (docs/protocol/measurements.md).
+/// (docs/rules/process.md).
 #pragma once
 
 #include <cstddef>

@@ -1,4 +1,4 @@
-/// Messages between the members of the group "sensors" (docs/protocol/sensors.md). Processes that
+/// Messages between the members of the group "sensors" (sensors/README.md). Processes that
 /// import readings also send batches.
 #pragma once
 

@@ -96,7 +96,7 @@ struct RunsQuery {
 
 // ---- statistics
 
-/// Statistics of the usable readings in a time range (docs/protocol/runs.md#weighting). All values
+/// Statistics of the usable readings in a time range (sensors/runs/README.md#weighting). All values
 /// are finite.
 struct RunStatistics {
   std::uint64_t count = 0;  ///< If zero, the other fields are zero too.

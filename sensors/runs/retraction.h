@@ -1,5 +1,5 @@
 /// Finds the measured values that belong to void runs, and marks them as bad
-/// (docs/protocol/runs.md#void-runs).
+/// (sensors/runs/README.md#void-runs).
 #pragma once
 
 #include <vector>

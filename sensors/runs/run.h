@@ -1,4 +1,4 @@
-/// A run: one job at one station, or one run from a tool's own log (docs/protocol/runs.md).
+/// A run: one job at one station, or one run from a tool's own log (sensors/runs/README.md).
 #pragma once
 
 #include <cstdint>

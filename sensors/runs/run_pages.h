@@ -1,4 +1,5 @@
-/// Messages with which a member copies one hour's run records from another (docs/protocol/runs.md).
+/// Messages with which a member copies one hour's run records from another
+/// (sensors/runs/README.md).
 #pragma once
 
 #include <vector>

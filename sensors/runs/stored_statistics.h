@@ -1,4 +1,4 @@
-/// Run statistics that outlive their readings (docs/protocol/runs.md#stored-statistics). A store
+/// Run statistics that outlive their readings (sensors/runs/README.md#stored-statistics). A store
 /// keeps one record for each run, trace sensor and version.
 #pragma once
 

@@ -1,4 +1,4 @@
-/// The compressed encoding of one sensor's readings (docs/formats/reading-chunk.md).
+/// The compressed encoding of one sensor's readings (sensors/store/reading-chunk.md).
 #pragma once
 
 #include <span>

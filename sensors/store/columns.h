@@ -1,5 +1,5 @@
 /// Columns of numbers in few bits, exact to the last one: what a sensor's readings are stored as
-/// (docs/formats/reading-chunk.md). Decoders take any bytes: what is damaged is refused.
+/// (sensors/store/reading-chunk.md). Decoders take any bytes: what is damaged is refused.
 #pragma once
 
 #include <cstdint>

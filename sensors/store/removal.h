@@ -1,5 +1,5 @@
 /// Removal of sensors that have no data, so that they no longer count towards limits::kSensors
-/// (docs/protocol/sensors.md#removing-unused-sensors).
+/// (sensors/README.md#removing-unused-sensors).
 #pragma once
 
 #include <cstddef>

@@ -1,5 +1,5 @@
 /// The classes of data in a sensor store, their limits and their horizons
-/// (docs/formats/sensor-store.md#retention).
+/// (sensors/store/sensor-store.md#retention).
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 /// Readings in the order in which a store took them, for forwarding: late ones come late, and none
-/// is passed over (docs/formats/sensor-store.md).
+/// is passed over (sensors/store/sensor-store.md).
 #pragma once
 
 #include <compare>

@@ -1,5 +1,5 @@
 /// Withdrawal of readings, for example after importing the wrong file or after a clock error
-/// (docs/protocol/sensors.md). The readings are deleted from all stores, and their timestamps can
+/// (sensors/README.md). The readings are deleted from all stores, and their timestamps can
 /// be reused.
 #pragma once
 

@@ -1,5 +1,5 @@
 /// Descriptions of all user commands, as plain data. Permissions, command-line options, HTTP
-/// routes, playback and console forms are derived from them (docs/extending.md).
+/// routes, playback and console forms are derived from them (services/extending.md).
 #pragma once
 
 #include <cstdint>
@@ -124,7 +124,7 @@ struct Command {
 
   Form command_line = Form::kDerived;
   Form console = Form::kDerived;
-  /// Number in console recordings (docs/formats/recording.md). Never reuse or change it.
+  /// Number in console recordings (services/clients/playback/README.md). Never reuse or change it.
   int action = kNoAction;
   std::string_view route = {};      ///< HTTP path below /v1/, such as "lots/{lot}/hold".
   std::string_view operation = {};  ///< OpenAPI operation ID.

@@ -1,5 +1,5 @@
 /// The fields from which programs decide what an alarm means and how to respond to it
-/// (docs/protocol/alarms.md).
+/// (docs/reference/alarms.md).
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-/// The reasons for which a lot can be on hold, as data (docs/protocol/lot.md).
+/// The reasons for which a lot can be on hold, as data (docs/rules/lots.md).
 #pragma once
 
 #include <array>

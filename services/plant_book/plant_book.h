@@ -39,7 +39,7 @@ class PlantBook {
   /// No lot planned or in the plant.
   bool empty() const { return book_.plan.empty() && book_.active.empty(); }
 
-  /// The whole book as bytes (state transfer, disk; docs/formats/plant-book.md), and back.
+  /// The whole book as bytes (state transfer, disk; services/plant_book/format.md), and back.
   Bytes encode() const;
   /// Errors: kMalformed, kVersion, kCorrupt (the invariants of book.h do not hold).
   static Result<PlantBook> decode(ByteView bytes);

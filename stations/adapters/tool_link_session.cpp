@@ -1,5 +1,5 @@
 // The part of ToolLink that detects the end of a GEM session on an open connection
-// (docs/protocol/tool-synchronization.md).
+// (stations/adapters/README.md).
 #include <fmt/format.h>
 
 #include <utility>

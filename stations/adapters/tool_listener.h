@@ -1,5 +1,5 @@
 /// Keeps the host's knowledge of a tool on a persistent link current, and passes the tool's alarms,
-/// states and readings to the link's owner (docs/protocol/tool-synchronization.md).
+/// states and readings to the link's owner (stations/adapters/README.md).
 #pragma once
 
 #include <functional>

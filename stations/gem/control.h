@@ -1,5 +1,5 @@
 /// The control states of GEM: the equipment is controlled by its operators alone, by its operators
-/// with the host looking on, or by the host. Pure. State table: docs/formats/gem.md.
+/// with the host looking on, or by the host. Pure. State table: stations/gem/README.md.
 #pragma once
 
 #include <cstdint>

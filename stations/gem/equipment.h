@@ -2,7 +2,7 @@
 /// messages. It only routes; each duty is a class of its own, which the equipment's program fills.
 /// Pure: the time is handed in. What 300 mm equipment does beyond: gem300/gem300.h.
 ///
-/// Messages: docs/formats/gem.md. We claim no compliance with a SEMI standard.
+/// Messages: stations/gem/README.md. We claim no compliance with a SEMI standard.
 #pragma once
 
 #include <algorithm>

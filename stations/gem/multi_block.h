@@ -1,4 +1,5 @@
-/// SEMI E5's rules for host requests that exceed one SECS-I block (docs/formats/secs-1.md). No I/O.
+/// SEMI E5's rules for host requests that exceed one SECS-I block (stations/secs1/README.md). No
+/// I/O.
 #pragma once
 
 #include <optional>

@@ -1,6 +1,6 @@
 /// Shifts the IDs of variables, constants, events and alarms to emulate another vendor's numbering
-/// (docs/formats/gem.md). IDs inside variable values, such as the list of enabled events, are not
-/// shifted. No I/O.
+/// (stations/gem/README.md). IDs inside variable values, such as the list of enabled events, are
+/// not shifted. No I/O.
 #pragma once
 
 #include <cstdint>

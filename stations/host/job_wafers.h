@@ -1,5 +1,5 @@
 /// Derives the outcome of each wafer of a job from the tool's reports
-/// (docs/protocol/tool-evidence.md#wafers). No I/O.
+/// (docs/rules/jobs.md#wafers). No I/O.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 /// Separates a job's rows in a tool's result list from the rows of earlier runs
-/// (docs/protocol/tool-evidence.md#result-lists). No I/O.
+/// (docs/rules/jobs.md#result-lists). No I/O.
 #pragma once
 
 #include <cstdint>

@@ -267,7 +267,7 @@ bool announces_carriers(const ToolProfile& profile);
 const EventRule* find_event(const ToolProfile& profile, Meaning means);
 
 /// Returns the profile of Cohort's simulated stations, including vehicles, stockers and transfer
-/// controllers (docs/formats/equipment.md).
+/// controllers (stations/simulated/README.md).
 ToolProfile cohort_profile(bool is_vehicle = false);
 
 }  // namespace cohort::stations

@@ -1,5 +1,5 @@
 /// HSMS frames (SEMI E37): four bytes of length, ten of header, and the text of a SECS-II message.
-/// Shape: docs/formats/hsms.md.
+/// Shape: stations/hsms/README.md.
 #pragma once
 
 #include <cstdint>

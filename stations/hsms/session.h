@@ -1,5 +1,5 @@
 /// One HSMS connection (HSMS-SS, SEMI E37.1) as a pure state machine. The state table is in
-/// docs/formats/hsms.md.
+/// stations/hsms/README.md.
 #pragma once
 
 #include <cstdint>

@@ -24,7 +24,8 @@ using StepNamer = std::function<std::string(const Route& route, std::uint16_t st
 std::vector<ModelSetting> list_settings(const PlantModel& model, const StepNamer& step_name);
 
 /// Lists every setting in the wording of the audit trail, which is a stored format and must not
-/// change (docs/formats/audit.md). `part` or `label` may be empty. Requires: a valid model.
+/// change (services/running/operators/audit.md). `part` or `label` may be empty. Requires: a valid
+/// model.
 std::vector<ModelSetting> list_audit_settings(const PlantModel& model);
 
 }  // namespace cohort::stations

@@ -1,5 +1,5 @@
 // Measures the size of a model (check.h, plant_model.h). The constants are upper bounds on the
-// numbers and length prefixes of each part in docs/formats/plant-book.md.
+// numbers and length prefixes of each part in services/plant_book/format.md.
 #include <algorithm>
 #include <cstddef>
 #include <string>

@@ -1,5 +1,5 @@
 /// The parts of a plant model that need format level 4: setups, PM plans and the rules of route
-/// steps. docs/protocol/process-rules.md defines their behaviour.
+/// steps. docs/rules/process.md defines their behaviour.
 #pragma once
 
 #include <cstdint>

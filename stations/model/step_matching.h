@@ -1,5 +1,5 @@
 /// The identity of a route step: which operation it is, and the version of its content
-/// (docs/protocol/route-edits.md).
+/// (docs/rules/changes.md).
 #pragma once
 
 #include <cstdint>

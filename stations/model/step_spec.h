@@ -1,5 +1,5 @@
 /// What people need in order to run a route step: instructions, materials and measurements
-/// (docs/protocol/manual-jobs.md). These parts of a model need format level 5.
+/// (docs/rules/jobs.md). These parts of a model need format level 5.
 #pragma once
 
 #include <algorithm>
@@ -78,7 +78,7 @@ struct PlannedMeasurement {
   }
 };
 
-/// How a step of a private route differs from the plant file (docs/protocol/private-routes.md).
+/// How a step of a private route differs from the plant file (docs/rules/changes.md).
 enum class StepEdit : std::uint8_t { kNone, kReplaced, kInserted, kReworkOnly };
 constexpr StepEdit last_of(StepEdit) {
   return StepEdit::kReworkOnly;

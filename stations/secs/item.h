@@ -2,7 +2,7 @@
 ///
 /// An array keeps the bytes that it has on the wire, and numbers are read from them by value, for
 /// peers choose any width: an integer can be read from U1 as from I8.
-/// Shape: docs/formats/secs.md.
+/// Shape: stations/secs/README.md.
 #pragma once
 
 #include <cstddef>

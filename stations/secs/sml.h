@@ -11,8 +11,8 @@
 ///     .
 ///
 /// Printing has one form. Reading takes what manuals and other programs write as well
-/// (docs/formats/secs.md): other quotes, names and counts, remarks, signs. A text's characters that
-/// cannot be printed stand between its quoted parts as 0x numbers.
+/// (stations/secs/README.md): other quotes, names and counts, remarks, signs. A text's characters
+/// that cannot be printed stand between its quoted parts as 0x numbers.
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
 /// SECS-I blocks (SEMI E4): a length byte, a header, up to 244 data bytes and a checksum. The
-/// layout is described in docs/formats/secs-1.md.
+/// layout is described in stations/secs1/README.md.
 #pragma once
 
 #include <cstddef>

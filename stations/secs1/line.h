@@ -1,5 +1,5 @@
 /// The SECS-I block transfer protocol: handshake, checksum, retries, contention, T1 and T2.
-/// Performs no I/O. The state table is in docs/formats/secs-1.md.
+/// Performs no I/O. The state table is in stations/secs1/README.md.
 #pragma once
 
 #include <cstddef>

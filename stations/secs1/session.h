@@ -1,4 +1,4 @@
-/// The SECS-I message protocol (SEMI E4) as a pure state machine; see docs/formats/secs-1.md.
+/// The SECS-I message protocol (SEMI E4) as a pure state machine; see stations/secs1/README.md.
 #pragma once
 
 #include <cstddef>

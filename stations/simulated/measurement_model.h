@@ -1,4 +1,4 @@
-/// The values that a simulated tool measures (docs/protocol/measurements.md). The same job always
+/// The values that a simulated tool measures (docs/rules/process.md). The same job always
 /// gives the same values, which are within the limits for nearly every lot.
 #pragma once
 

@@ -1,5 +1,5 @@
 /// A machine's memory as lines of a file: its starts, its refusals and its clocks, in order, so
-/// that a restarted station remembers them all (docs/formats/equipment.md).
+/// that a restarted station remembers them all (stations/simulated/README.md).
 #pragma once
 
 #include <optional>

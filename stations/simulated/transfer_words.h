@@ -1,5 +1,5 @@
 /// What a transfer controller and its host say to each other: a subset of the SEMI E82 model of a
-/// controller with vehicles of its own (docs/formats/equipment.md). Both sides, without a link.
+/// controller with vehicles of its own (stations/simulated/README.md). Both sides, without a link.
 #pragma once
 
 #include <cstdint>

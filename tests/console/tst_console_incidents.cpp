@@ -82,7 +82,7 @@ QStringList alarmNames() {
   static const QRegularExpression kName(
       QStringLiteral("`((?:site|service|station|lot|plant|sensor|device|forwarding|notification|"
                      "mqtt|sensors|alarms|chart)\\.[^`]+)`"));
-  for (const QString& line : contents("docs/protocol/alarms.md").split(QLatin1Char('\n'))) {
+  for (const QString& line : contents("docs/reference/alarms.md").split(QLatin1Char('\n'))) {
     const QString cell =
         line.startsWith(QLatin1Char('|')) ? line.section(QLatin1Char('|'), 2, 2) : line;
     auto matches = kName.globalMatch(cell);
@@ -273,12 +273,12 @@ class TstConsoleIncidents : public QObject {
   }
 
   void everyKind_isDocumented() {
-    const QString alarms = contents("docs/protocol/alarms.md");
+    const QString alarms = contents("docs/reference/alarms.md");
     for (const catalog::AlarmKindInfo& kind : catalog::alarm_kinds()) {
       QVERIFY2(alarms.contains(QStringLiteral("| `%1` |").arg(toQString(kind.name))),
                std::string(kind.name).c_str());
     }
-    const QString lots = contents("docs/protocol/lot.md");
+    const QString lots = contents("docs/rules/lots.md");
     for (const std::string_view kind : catalog::kHoldKindNames) {
       QVERIFY2(lots.contains(QStringLiteral("| `%1` |").arg(toQString(kind))),
                std::string(kind).c_str());

@@ -219,7 +219,7 @@ def page(figures):
         "# Lines and branches that the tests reach", "",
         f"Written by `tests/coverage/run --seeds {figures['seeds']} --write` at commit {figures['commit']}: unit "
         f"tests of core, wire, tools, client and sim, {figures['scenarios']} scenarios and seeds 1 to {figures['seeds']} of the "
-        "simulator's profile `swarm`. See [testing.md](../docs/testing.md#lines-and-branches) for what is counted.", "",
+        "simulator's profile `swarm`. See [testing.md](../tests/README.md#lines-and-branches) for what is counted.", "",
         *table(figures), *[line for remark in remarks(figures) for line in ("", remark)], ""])
 
 

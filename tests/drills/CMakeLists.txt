@@ -1,4 +1,4 @@
-# Ways to hurt a running plant, each with what must hold afterwards (docs/testing.md).
+# Ways to hurt a running plant, each with what must hold afterwards (tests/README.md).
 cohort_add_executable(cohort-drills LAYER drills COLD
   SOURCES bench.cpp bench.h disk_drills.cpp drill.h equipment_drills.cpp large_book.h main.cpp
     CUT network_drills.cpp fake_clock.cpp fake_clock.h small_disks.cpp small_disks.h own_network.cpp own_network.h plant_drills.cpp service_drills.cpp

@@ -1,4 +1,4 @@
-// cohort-drills: hurts running plants, one after the other (docs/testing.md).
+// cohort-drills: hurts running plants, one after the other (tests/README.md).
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 

@@ -1,4 +1,4 @@
-# Bytes from strangers into every decoder (docs/testing.md). The normal build replays the corpus; the
+# Bytes from strangers into every decoder (tests/README.md). The normal build replays the corpus; the
 # preset fuzz builds the same targets with libFuzzer.
 cohort_unite(targets cohort_fuzz_targets target.cpp target.h wire_targets.cpp net_targets.cpp core_targets.cpp CUT tool_targets.cpp
   text_targets.cpp service_targets.cpp CUT equipment_targets.cpp secs_targets.cpp profile_targets.cpp CUT gateway_targets.cpp CUT fab_targets.cpp CUT table_targets.cpp)

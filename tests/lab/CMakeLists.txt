@@ -26,7 +26,7 @@ add_dependencies(tst_tool_command cohort cohort-secs cohort-station)
 cohort_add_test(tst_simulate_command LABEL lab SOURCES tst_simulate_command.cpp TIMEOUT 240)
 add_dependencies(tst_simulate_command cohort cohort-plan)
 
-# Plants in network namespaces of their own, and what breaks them (docs/testing.md).
+# Plants in network namespaces of their own, and what breaks them (tests/README.md).
 function(cohort_add_lab_program name)
   cohort_unite(sources ${name} ${ARGN})
   add_executable(${name} ${sources})

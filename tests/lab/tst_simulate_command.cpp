@@ -104,7 +104,7 @@ class TstSimulateCommand : public QObject {
   void writtenPlant_passesItsCheck_andGivesTheSameResult() {
     QFETCH(QStringList, source);
     if (!QFile::exists(source.back()))
-      QSKIP("set COHORT_TEST_DATA to a folder with the SMT2020 data (docs/testing.md)");
+      QSKIP("set COHORT_TEST_DATA to a folder with the SMT2020 data (tests/README.md)");
     const QString file = folder_.filePath(QString(QTest::currentDataTag()) + ".toml");
     QCOMPARE(simulate(source + QStringList{"--write-plant", file}).status, 0);
     QCOMPARE(run("cohort", {"plant", "check", "--simulation", file}).status, 0);

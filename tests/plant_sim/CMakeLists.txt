@@ -1,4 +1,4 @@
-# The whole-plant simulator (docs/plant-simulator.md).
+# The whole-plant simulator (tests/plant_sim/README.md).
 # In dependency order, so that each library links the instrumented versions of the earlier ones.
 cohort_add_instrumented(dispatch COLD HOT)  # Unoptimized, the plant book is seven times slower.
 set(libraries service_member station_service scheduling alarms_service charts_service recorder_service remote_execution mes_gateway tool_evidence tool_host)

@@ -1,5 +1,5 @@
 /// The checker `approval`: in a plant with two-person approval, the commands that need an approval
-/// have one, and nothing else changes the model (docs/plant-simulator.md).
+/// have one, and nothing else changes the model (tests/plant_sim/README.md).
 #pragma once
 
 #include <set>

@@ -1,5 +1,5 @@
 /// The checker `authorization`: each step is tracked in and out at most once per pass, a mistaken
-/// command is refused, and a plainly valid track-in is not (docs/plant-simulator.md).
+/// command is refused, and a plainly valid track-in is not (tests/plant_sim/README.md).
 #pragma once
 
 #include <map>

@@ -118,7 +118,7 @@ Result<std::uint32_t> detect_mutant(RunOptions options, std::string_view checker
   }
   return make_error(Errc::kRefused,
                     fmt::format("checker '{}' missed {} in all {} timings; find a new seed "
-                                "(docs/plant-simulator.md#mutants)",
+                                "(tests/plant_sim/README.md#mutants)",
                                 checker, options.mutant, kMaxTimings));
 }
 

@@ -1,5 +1,5 @@
 /// Checks that confirmed commands take effect. Implements the checkers `confirmed`, `hold` and
-/// `start` (docs/plant-simulator.md).
+/// `start` (tests/plant_sim/README.md).
 ///
 /// Normally, at most one command per subject is in flight, so the command order is known without
 /// querying the plant. Commands that overlap, or follow one with an unknown outcome, are exempt.

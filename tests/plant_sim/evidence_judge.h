@@ -1,5 +1,5 @@
 /// Checks what the plant concludes from SECS/GEM tools. Implements the checkers `values`,
-/// `wafer-results` and `job-times`, and `needless-hold` for dialects (docs/plant-simulator.md).
+/// `wafer-results` and `job-times`, and `needless-hold` for dialects (tests/plant_sim/README.md).
 #pragma once
 
 #include <map>

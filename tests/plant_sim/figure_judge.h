@@ -1,5 +1,5 @@
 /// Compares each tool's move count and busy time with the jobs that it really ran. Implements the
-/// checkers `moves` and `utilization` (docs/plant-simulator.md).
+/// checkers `moves` and `utilization` (tests/plant_sim/README.md).
 #pragma once
 
 #include <map>

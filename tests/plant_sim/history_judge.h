@@ -1,5 +1,5 @@
 /// Checks that a lot's history is complete and append-only. Implements the checker `append-only`,
-/// and `history` for notes and step details (docs/plant-simulator.md).
+/// and `history` for notes and step details (tests/plant_sim/README.md).
 #pragma once
 
 #include <map>

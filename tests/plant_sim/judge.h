@@ -1,5 +1,5 @@
 /// Combines all checkers of a run, and implements the plant-wide checkers `storage`, `stocker`,
-/// `alarm` and `needless-hold` (docs/plant-simulator.md).
+/// `alarm` and `needless-hold` (tests/plant_sim/README.md).
 #pragma once
 
 #include <map>

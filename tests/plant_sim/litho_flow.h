@@ -1,5 +1,5 @@
 /// The feature `litho`: routes that make physical sense, and the edits that keep them so
-/// (docs/plant-simulator.md). The recipes' names give their effect (wafer_state.h).
+/// (tests/plant_sim/README.md). The recipes' names give their effect (wafer_state.h).
 #pragma once
 
 #include <map>

@@ -1,4 +1,4 @@
-// cohort-plant-sim: runs whole plants in virtual time (docs/plant-simulator.md).
+// cohort-plant-sim: runs whole plants in virtual time (tests/plant_sim/README.md).
 #include <fmt/format.h>
 #include <CLI/CLI.hpp>
 

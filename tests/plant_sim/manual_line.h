@@ -1,5 +1,5 @@
 /// The feature `manual-tools`, the steps' materials and measurements, and what an operator finds
-/// when running such a step (docs/plant-simulator.md).
+/// when running such a step (tests/plant_sim/README.md).
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 /// Checks each new order against what the plant knew when it created the order. Implements the
-/// checker `zone`, and `stocker` for stockers that are down (docs/plant-simulator.md).
+/// checker `zone`, and `stocker` for stockers that are down (tests/plant_sim/README.md).
 #pragma once
 
 #include <map>

@@ -1,6 +1,6 @@
 /// Asks what a process engineer would ask about a wafer, from its physical state. Implements the
-/// checkers `resist`, `layers` and `result` (docs/plant-simulator.md). Only a waiver for that wafer
-/// excuses a bad outcome.
+/// checkers `resist`, `layers` and `result` (tests/plant_sim/README.md). Only a waiver for that
+/// wafer excuses a bad outcome.
 #pragma once
 
 #include "services/clients/scheduling/api.h"

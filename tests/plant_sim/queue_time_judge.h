@@ -1,5 +1,5 @@
 /// Compares the time between a wafer's steps with the queue-time limits of its route. Implements
-/// the checker `queue-time` (docs/plant-simulator.md).
+/// the checker `queue-time` (tests/plant_sim/README.md).
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 /// Follows each `lots change-route` to the waivers that it records. Implements the checker `rework`
 /// for lots that leave a rework route, and `confirmed` for unresolved lots
-/// (docs/plant-simulator.md).
+/// (tests/plant_sim/README.md).
 #pragma once
 
 #include <map>

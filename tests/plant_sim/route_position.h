@@ -1,4 +1,4 @@
-/// A reference model of the steps that a wafer may run next (docs/protocol/process-rules.md).
+/// A reference model of the steps that a wafer may run next (docs/rules/process.md).
 /// It shares only the hash function with the plant. More than one step can be valid, because the
 /// time at which a command or a model edit took effect is unknown.
 #pragma once

@@ -1,4 +1,4 @@
-/// Generates the process rules of a plant (docs/protocol/process-rules.md).
+/// Generates the process rules of a plant (docs/rules/process.md).
 #pragma once
 
 #include <string_view>

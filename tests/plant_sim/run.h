@@ -1,5 +1,5 @@
 /// Runs a whole plant on a single thread in virtual time, and checks its behavior
-/// (docs/plant-simulator.md).
+/// (tests/plant_sim/README.md).
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-/// The complete description of one run of the plant simulator (docs/plant-simulator.md).
+/// The complete description of one run of the plant simulator (tests/plant_sim/README.md).
 #pragma once
 
 #include <array>

@@ -1,5 +1,5 @@
 /// Sequences of related commands, such as a mistake and its correction. Independent random commands
-/// would rarely produce them (docs/plant-simulator.md).
+/// would rarely produce them (tests/plant_sim/README.md).
 #pragma once
 
 #include <deque>

@@ -1,5 +1,5 @@
 /// Checks the sequence of jobs that each tool receives against the process rules. Implements the
-/// checkers `qualification`, `batch`, `cascade`, `setup` and `pm` (docs/plant-simulator.md).
+/// checkers `qualification`, `batch`, `cascade`, `setup` and `pm` (tests/plant_sim/README.md).
 #pragma once
 
 #include <map>

@@ -1,4 +1,4 @@
-/// The operators of a plant with manual tools or manual transport (docs/plant-simulator.md). They
+/// The operators of a plant with manual tools or manual transport (tests/plant_sim/README.md). They
 /// see the plant book as their screen, but process a box only after a confirmed track-in or on
 /// paper, and write each job on the box's traveler.
 #pragma once

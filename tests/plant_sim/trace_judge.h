@@ -1,5 +1,5 @@
 /// The checker `trace`: a recall lists the wafers that physically met a tool, recipe or material,
-/// and no others (docs/plant-simulator.md).
+/// and no others (tests/plant_sim/README.md).
 #pragma once
 
 #include <map>

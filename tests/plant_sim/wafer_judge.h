@@ -1,6 +1,6 @@
 /// Tracks each wafer through the jobs that the tools actually ran, using the simulator's reference
 /// clock. Implements the checkers `route`, `history`, `location`, `dedication`, `rework` and
-/// `timed-wait` (docs/plant-simulator.md), and passes each wafer to ProcessJudge and
+/// `timed-wait` (tests/plant_sim/README.md), and passes each wafer to ProcessJudge and
 /// QueueTimeJudge.
 #pragma once
 

@@ -1,4 +1,4 @@
-# Every folder of scenarios is one test (docs/formats/scenario.md).
+# Every folder of scenarios is one test (platform/sim/scenario.md).
 foreach(folder field design cts jgroups etcd disks regress)
   file(GLOB scenarios CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}
     ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*.txt)

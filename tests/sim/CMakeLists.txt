@@ -1,4 +1,4 @@
-# The simulator over many seeds (docs/testing.md). Each of these uses up to eight cores by itself.
+# The simulator over many seeds (tests/README.md). Each of these uses up to eight cores by itself.
 execute_process(COMMAND nproc OUTPUT_VARIABLE jobs OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
 if(jobs GREATER 8)
   set(jobs 8)  # the limit of cohort-sim explore

@@ -1,4 +1,4 @@
-"""Reads and writes docs/soak.tsv, the latest result of each long proof (docs/testing.md, "Long proofs")."""
+"""Reads and writes docs/soak.tsv, the latest result of each long proof (tests/README.md, "Long proofs")."""
 import dataclasses
 import fcntl
 import hashlib

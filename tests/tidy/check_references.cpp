@@ -111,7 +111,7 @@ std::vector<std::string_view> pages_in(std::string_view text) {
 
 References::References(const std::map<std::string, std::string>& tree) : tree_(tree) {
   for (const auto& [file, text] : tree) {
-    if (file == "docs/guarantees.md") guarantees_ = ids_of_rows(text);
+    if (file.ends_with("/guarantees.md")) guarantees_.merge(ids_of_rows(text));
     if (const std::string id = scenario_of(file); !id.empty()) scenarios_.insert(id);
   }
 }

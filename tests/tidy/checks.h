@@ -69,9 +69,10 @@ Findings check_register(const std::string& file, std::string_view text, std::str
 Findings check_promises(const std::string& file, std::string_view text);
 
 /// Every id in a comment says what it is an id of, and that is there: "guarantee V11" is a row of
-/// docs/guarantees.md, "scenario H12" a file of tests/scenarios, "SEMI E40" a standard. Code that
-/// speaks SECS uses its item types, lists and timers bare ("U1", "L2", "T3"); docs/formats/secs.md
-/// and hsms.md have them. Every page that a comment names is there. A quotation refers to nothing.
+/// a guarantees.md, "scenario H12" a file of tests/scenarios, "SEMI E40" a standard. Code that
+/// speaks SECS uses its item types, lists and timers bare ("U1", "L2", "T3");
+/// stations/secs/README.md and stations/hsms/README.md have them. Every page that a comment names
+/// is there. A quotation refers to nothing.
 class References {
  public:
   /// `tree`: path from the root -> text. Requires: it outlives this.

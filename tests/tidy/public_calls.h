@@ -1,5 +1,5 @@
 /// Finds the calls that a header offers to applications and that can reach the platform: what has a
-/// price in multicasts (docs/costs.md).
+/// price in multicasts (platform/tools/costs.md).
 #pragma once
 
 #include <cstddef>

@@ -123,7 +123,7 @@ class TstTree : public QObject {
   }
   void testsThatPagesName_areThere() {
     for (const auto& [file, text] : files_) {
-      if (file.starts_with("docs/") && file.ends_with(".md")) {
+      if (file.ends_with(".md")) {
         add(check_named_tests(file, text, files_));
       }
     }
@@ -149,7 +149,9 @@ class TstTree : public QObject {
     report();
   }
   void promises_haveIdsOfTheirOwn() {
-    add(check_promises("docs/guarantees.md", files_["docs/guarantees.md"]));
+    // The two pages share one set of IDs.
+    add(check_promises("platform/guarantees.md, followed by services/guarantees.md",
+                       files_.at("platform/guarantees.md") + files_.at("services/guarantees.md")));
     report();
   }
   void probesAndDeliberateBugs_standInTheirRegisters() {

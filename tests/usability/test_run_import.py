@@ -137,7 +137,7 @@ class RunImport(unittest.TestCase):
         self.assertGreaterEqual(sum(faulty), min_found)
         self.assertLessEqual(sum(normal), max_false)
 
-    @unittest.skipUnless(METAL_ETCH.is_file(), "set COHORT_TEST_DATA to a folder with metal-etch (docs/testing.md)")
+    @unittest.skipUnless(METAL_ETCH.is_file(), "set COHORT_TEST_DATA to a folder with metal-etch (tests/README.md)")
     def test_metal_etch_faults(self) -> None:
         # The file lists the faulty runs last. Run numbers give the order of processing.
         header, *rows = read(str(METAL_ETCH)).splitlines()
@@ -148,7 +148,7 @@ class RunImport(unittest.TestCase):
         runs = [run for group in (29, 31, 33) for run in self.history(f"compare --run '{group}*' --baseline '{group}*' --baseline-label Normal")]
         self.assert_detection(runs, "Normal", 15, 5)
 
-    @unittest.skipUnless(ST_WAFERS.is_file(), "set COHORT_TEST_DATA to a folder with st-wafers (docs/testing.md)")
+    @unittest.skipUnless(ST_WAFERS.is_file(), "set COHORT_TEST_DATA to a folder with st-wafers (tests/README.md)")
     def test_st_wafer_faults(self) -> None:
         path = self.write(gzip.decompress(ST_WAFERS.read_bytes()).decode().replace("duration_ms", "Time [min]", 1))
         self.history(f"import {path} --station ST --run-column MaterialID --step-column StepID --label-column target --ignore-columns is_test {START}")

@@ -1,4 +1,4 @@
-/// Reads a recording file line by line (docs/formats/recording.md).
+/// Reads a recording file line by line (services/clients/playback/README.md).
 #pragma once
 
 #include <QFile>

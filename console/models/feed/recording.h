@@ -1,4 +1,5 @@
-/// A recording: a plant's events as JSON lines, one event a line (docs/formats/recording.md).
+/// A recording: a plant's events as JSON lines, one event a line
+/// (services/clients/playback/README.md).
 #pragma once
 
 #include <QByteArray>

@@ -1,4 +1,4 @@
-/// The kind and subject of an alarm; see docs/protocol/alarms.md.
+/// The kind and subject of an alarm; see docs/reference/alarms.md.
 #pragma once
 
 #include "console/models/state/alarm.h"

@@ -9,7 +9,7 @@
 namespace cohort::console {
 
 /// The coarse state of a lot. Recordings store this enum, CommandAction and CommandPhase by number
-/// (docs/formats/recording.md), so add new enumerators at the end.
+/// (services/clients/playback/README.md), so add new enumerators at the end.
 enum class LotStage {
   kWaiting,
   kMoving,

@@ -1,4 +1,4 @@
-/// The history of one process life as a text file, one line a record (docs/formats/history.md).
+/// The history of one process life as a text file, one line a record (platform/wire/history.md).
 #pragma once
 
 #include <filesystem>

@@ -44,7 +44,7 @@ enum ExitCode : int {
 using cohort::LogLevel;
 
 /// Whether a process writes its history, site-N/history/PROGRAM-PROCESS.history, one line a record
-/// (docs/formats/history.md). A program that sets true or false gets that. One that sets nothing
+/// (platform/wire/history.md). A program that sets true or false gets that. One that sets nothing
 /// records if the plant file has `histories = true`, because a history takes room all the time that
 /// the process runs, and only the checkers read it. A history has at most HistoryFile::kBytes.
 class RecordHistory {

@@ -1,4 +1,4 @@
-/// Checks histories of real runs with the simulator's checkers (docs/guarantees.md).
+/// Checks histories of real runs with the simulator's checkers (platform/guarantees.md).
 #pragma once
 
 #include <nlohmann/json.hpp>

@@ -44,7 +44,7 @@ struct ScenarioCommand {
   bool trace = false;
   bool verbose = false;
 };
-/// Runs each scenario file (docs/formats/scenario.md) and reports the failed ones with the reasons.
+/// Runs each scenario file (platform/sim/scenario.md) and reports the failed ones with the reasons.
 int scenario(const ScenarioCommand& command);
 
 struct ShrinkCommand {
@@ -77,7 +77,7 @@ struct ExploreCommand {
   std::uint64_t compare_every = 0;
   std::string mutant;
 };
-/// Explores all orders of events in a small plant (docs/testing.md); prints the
+/// Explores all orders of events in a small plant (tests/README.md); prints the
 /// number of states.
 int explore(const ExploreCommand& command);
 

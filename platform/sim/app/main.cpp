@@ -1,4 +1,4 @@
-/// cohort-sim: tests the platform in virtual time and checks histories (docs/testing.md).
+/// cohort-sim: tests the platform in virtual time and checks histories (tests/README.md).
 #include <CLI/CLI.hpp>
 
 #include <string>
@@ -105,7 +105,7 @@ void add_mutants_options(CLI::App& sub, MutantsCommand& command) {
 }
 
 void add_scenario_options(CLI::App& sub, ScenarioCommand& command) {
-  sub.add_option("files", command.files, "docs/formats/scenario.md")->type_name("FILE")->required();
+  sub.add_option("files", command.files, "platform/sim/scenario.md")->type_name("FILE")->required();
   sub.add_flag("--trace", command.trace, "print every protocol event");
   sub.add_flag("--verbose", command.verbose, "also print expected violations");
   sub.add_option("--history", command.history, "write the records to this file")->type_name("FILE");

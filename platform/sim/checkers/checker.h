@@ -1,5 +1,5 @@
 /// The checkers: each verifies one property of a history, simulated or real, and has a file of its
-/// own. docs/guarantees.md has the statements and their exceptions.
+/// own. platform/guarantees.md has the statements and their exceptions.
 #pragma once
 
 #include <initializer_list>
@@ -13,7 +13,7 @@
 namespace cohort::sim::checkers {
 
 struct Violation {
-  std::string property;                ///< id in docs/guarantees.md
+  std::string property;                ///< id in platform/guarantees.md
   std::string text;                    ///< a description of the contradiction, for people
   std::vector<HistoryRecord> witness;  ///< the records that contradict each other
 };
@@ -43,7 +43,7 @@ struct Property {
   void (*check)(const Index& index, Findings& findings);
 };
 
-/// All properties in the order of docs/guarantees.md.
+/// All properties in the order of platform/guarantees.md.
 std::span<const Property> all_properties();
 
 /// Collects records, then checks them.

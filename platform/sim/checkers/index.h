@@ -113,7 +113,7 @@ class Index {
 };
 
 /// True for a block of a state transfer. A joiner receives blocks while its other records wait for
-/// the state (docs/formats/transfer.md), so a block's place is unrelated to the order of
+/// the state (platform/tools/transfer.md), so a block's place is unrelated to the order of
 /// deliveries.
 bool passes_a_hold(const HistoryRecord& record);
 

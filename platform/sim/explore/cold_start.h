@@ -1,5 +1,5 @@
 /// Logs that a total failure can leave behind, as starting points for exploring a cold start
-/// (docs/protocol/view-change.md).
+/// (platform/core/view-change.md).
 #pragma once
 
 #include <array>

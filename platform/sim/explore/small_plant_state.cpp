@@ -1,4 +1,4 @@
-// The fingerprints that distinguish small plants (docs/testing.md).
+// The fingerprints that distinguish small plants (tests/README.md).
 #include "platform/core/state_digest.h"
 #include "platform/sim/explore/small_plant.h"
 

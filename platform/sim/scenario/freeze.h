@@ -1,5 +1,5 @@
 /// Writes the run of a seed as a scenario: the same actions of its nemesis and its workers, at the
-/// same times (docs/testing.md "When a seed fails").
+/// same times (tests/README.md "When a seed fails").
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
 /// A scenario: a plant, the actions on it with their times, and the conditions that must then hold
-/// (docs/formats/scenario.md). It is read from and written as text, and run by the player.
+/// (platform/sim/scenario.md). It is read from and written as text, and run by the player.
 #pragma once
 
 #include <cstdint>

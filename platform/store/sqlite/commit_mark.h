@@ -1,5 +1,5 @@
 /// Commit marks: small files that record how far a store has come, so that a store that has lost
-/// commits can be recognized (docs/formats/store.md). All functions block.
+/// commits can be recognized (platform/store/README.md). All functions block.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,5 @@
-// Checksums and commit counts, with which a store proves that it is whole (docs/formats/store.md).
+// Checksums and commit counts, with which a store proves that it is whole
+// (platform/store/README.md).
 #include <fmt/format.h>
 
 #include <charconv>

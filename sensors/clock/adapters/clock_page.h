@@ -12,7 +12,7 @@
 
 namespace cohort::clock {
 
-/// What the page's file holds (docs/protocol/cluster-clock.md).
+/// What the page's file holds (sensors/clock/README.md).
 struct PageLayout;
 
 /// The site's clock, as any process reads it. Costs about 0.1 us a call; no system call.
@@ -23,7 +23,7 @@ class ClockReader {
 
   /// Returns the current time interval and the clock's state. Never blocks. Within an epoch, the
   /// lower bound is monotonic across all processes, unless the writer is preempted just as it
-  /// publishes a wider interval (docs/protocol/cluster-clock.md).
+  /// publishes a wider interval (sensors/clock/README.md).
   Now now() const;
   /// The moment has certainly come, has certainly not come yet.
   bool after(std::int64_t time_ns) const { return now().is_after(time_ns); }

@@ -1,5 +1,5 @@
 /// Client interface of the alarm service. The service derives alarms from the plant's news and
-/// retains each alarm until it is cleared and acknowledged (docs/protocol/alarms.md).
+/// retains each alarm until it is cleared and acknowledged (docs/reference/alarms.md).
 #pragma once
 
 #include <cstdint>

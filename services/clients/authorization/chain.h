@@ -1,5 +1,5 @@
 /// The audit trail's hash chain, which reveals any modified, removed or inserted record
-/// (docs/formats/audit.md). Does no I/O.
+/// (services/running/operators/audit.md). Does no I/O.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,5 @@
-/// The mark on commands and logins that come from a workstation (docs/protocol/operators.md).
+/// The mark on commands and logins that come from a workstation
+/// (services/running/operators/README.md).
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 /// Client interface of the charts service, which checks every run against the saved control charts
-/// (docs/protocol/charts.md).
+/// (services/running/charts/README.md).
 #pragma once
 
 #include "sensors/charts/chart.h"

@@ -1,4 +1,4 @@
-/// The plant's time: what is asked of the service's members (docs/protocol/cluster-clock.md). Local
+/// The plant's time: what is asked of the service's members (sensors/clock/README.md). Local
 /// processes read it from their site's page instead (sensors/clock/adapters/clock_page.h).
 #pragma once
 

@@ -1,5 +1,5 @@
 /// Queries a service's members for their active conditions. News can be lost, so the alarm service
-/// derives alarms from this state (docs/protocol/alarms.md).
+/// derives alarms from this state (docs/reference/alarms.md).
 /// Part of api.h.
 #pragma once
 

@@ -1,5 +1,5 @@
 /// Client interface of the operators service, which manages users, permissions and the audit trail
-/// (docs/protocol/operators.md). User commands for other services pass through it.
+/// (services/running/operators/README.md). User commands for other services pass through it.
 ///
 /// Until the first user is added, no login is required: anyone who can reach a daemon may send
 /// commands, and the trail records no names.
@@ -58,7 +58,7 @@ struct UsersQuery {
   static void fields(auto&, auto&) {}
 };
 
-/// A record of the audit trail (docs/formats/audit.md).
+/// A record of the audit trail (services/running/operators/audit.md).
 struct TrailRow {
   client::Message fields_of = {};  ///< The record's fields: number, at_ns, event, etc.
   std::string line = {};           ///< The record as written to the audit files.

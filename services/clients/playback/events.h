@@ -1,6 +1,6 @@
 /// Converts the plant's recorded history to playback events. The console applies them directly;
 /// `cohort record export` writes them to a file. Enumerators and actions are numbered as in
-/// docs/formats/recording.md. Performs no I/O and does not use Qt.
+/// services/clients/playback/README.md. Performs no I/O and does not use Qt.
 #pragma once
 
 #include <cstddef>

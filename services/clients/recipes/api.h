@@ -1,5 +1,5 @@
 /// Client API for computing recipe body digests and for storing and reading approved bodies. The
-/// scheduling service's members store the bodies (docs/protocol/recipes.md).
+/// scheduling service's members store the bodies (docs/rules/process.md).
 #pragma once
 
 #include <cstdint>

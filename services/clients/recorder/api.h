@@ -1,5 +1,5 @@
 /// Client interface of the recorder. Its members store plant events on disk in the same order, so
-/// that any past state can be reconstructed (docs/protocol/recorder.md).
+/// that any past state can be reconstructed (services/running/recorder/README.md).
 #pragma once
 
 #include <compare>
@@ -48,7 +48,7 @@ inline constexpr std::uint8_t kReadEntry = 17;
 /// Entry for the user command "sign-note", sent to all members: ShiftNote -> {ok, error}.
 inline constexpr std::uint8_t kNoteEntry = 18;
 
-/// A recorded event (docs/formats/record.md).
+/// A recorded event (services/running/recorder/format.md).
 struct Entry {
   std::uint64_t number = 0;   ///< Sequence number, starting at 1; identical on all members.
   WallTime at = {};           ///< Timestamp; never decreases except at a kClockSet entry.

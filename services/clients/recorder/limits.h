@@ -1,4 +1,4 @@
-/// Size limits of the record (docs/formats/record.md).
+/// Size limits of the record (services/running/recorder/format.md).
 #pragma once
 
 #include <cstddef>

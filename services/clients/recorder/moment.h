@@ -65,7 +65,7 @@ class Moment {
   /// Returns the body of the latest handover note, or an empty message.
   const wire::Message& last_note() const { return last_note_; }
 
-  /// Everything, as the record's files and answers carry it (docs/formats/record.md).
+  /// Everything, as the record's files and answers carry it (services/running/recorder/format.md).
   wire::Message to_message() const;
   /// Errors: kMalformed.
   static Result<Moment> from_message(const wire::Message& message);

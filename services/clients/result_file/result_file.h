@@ -1,5 +1,5 @@
 /// Reads the values of a track-out from a metrology tool's result table
-/// (docs/formats/result-files.md).
+/// (docs/formats/tables.md).
 #pragma once
 
 #include <span>

@@ -1,5 +1,5 @@
 /// Keeps a client's copy of the lots and stations up to date by fetching only the rows that have
-/// changed (docs/protocol/scheduling.md). Part of api.h.
+/// changed (services/running/scheduling/README.md). Part of api.h.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 /// Client API of the station services: emulsion, processing and transport. Other services and
-/// programs include only this header (docs/protocol/station-service.md).
+/// programs include only this header (services/running/station_service/README.md).
 ///
 /// Queries, recipe calls and orders are in the services_protocols library. Updates and job records
 /// also require the station_service library; only the scheduling service uses them.

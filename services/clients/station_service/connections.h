@@ -1,5 +1,5 @@
 /// Connection settings for the plant's stations. `cohort plant apply` stores them in the scheduling
-/// service, and the station services read them from there (docs/protocol/station-changes.md).
+/// service, and the station services read them from there (docs/rules/changes.md).
 #pragma once
 
 #include <cstdint>

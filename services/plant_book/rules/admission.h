@@ -1,4 +1,4 @@
-/// Decides whether a lot may start a step that opens a queue-time zone (docs/protocol/waits.md).
+/// Decides whether a lot may start a step that opens a queue-time zone (docs/rules/lots.md).
 #pragma once
 
 #include <cstdint>

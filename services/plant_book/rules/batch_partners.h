@@ -1,4 +1,4 @@
-/// Counts the lots that will arrive in time to join a partial batch (docs/protocol/waits.md).
+/// Counts the lots that will arrive in time to join a partial batch (docs/rules/lots.md).
 #pragma once
 
 #include <cstddef>

@@ -1,5 +1,5 @@
 /// Finds the restrictions that a model change would lift, for its preview and its refusal
-/// (docs/protocol/process-rules.md). Private to this library.
+/// (docs/rules/process.md). Private to this library.
 #pragma once
 
 #include <string>

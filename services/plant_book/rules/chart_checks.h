@@ -1,5 +1,6 @@
 /// Makes wafers wait for the result of a control chart that holds lots, and records which lots have
-/// passed each chart's step (docs/protocol/charts.md). Below level 5 the book has no charts.
+/// passed each chart's step (services/running/charts/README.md). Below level 5 the book has no
+/// charts.
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
 /// Changes lots that have left the WIP, whether they are in the book or in the archive
-/// (docs/protocol/lot-records.md). Private to this library.
+/// (docs/rules/lots.md). Private to this library.
 #pragma once
 
 #include <functional>

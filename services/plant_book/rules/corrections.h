@@ -1,5 +1,5 @@
 /// Corrects a recorded step in every lot that shares it, and judges the step again
-/// (docs/protocol/lot-records.md#corrections). Private to this library.
+/// (docs/rules/lots.md#corrections). Private to this library.
 #pragma once
 
 #include "services/plant_book/rules/change.h"

@@ -1,5 +1,5 @@
 /// Derives a lot's deadlines, wait, required tools and rework counts from its wafers' past and the
-/// rules of its route (docs/protocol/process-rules.md).
+/// rules of its route (docs/rules/process.md).
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 /// Decides which tools may run a lot's step: qualification, dedication and the rule that test
-/// wafers visit each tool once (docs/protocol/process-rules.md).
+/// wafers visit each tool once (docs/rules/process.md).
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
 /// Engineering runs: a tool in the state `engineering` runs the test-wafer lots that are dedicated
-/// to it, and no others (docs/protocol/process-rules.md). All functions return false without
+/// to it, and no others (docs/rules/process.md). All functions return false without
 /// feature::kUsefulWaits.
 #pragma once
 

@@ -1,5 +1,5 @@
 /// Judges a late entry by the state of its lot and tool at the time that it states
-/// (docs/protocol/manual-jobs.md#late-entry). Private to this library.
+/// (docs/rules/jobs.md#late-entry). Private to this library.
 #pragma once
 
 #include <string>

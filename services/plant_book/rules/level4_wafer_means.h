@@ -1,5 +1,5 @@
 /// The rules for measurements without feature::kNamedValues: one quantity, with one value per wafer
-/// (docs/protocol/measurements.md).
+/// (docs/rules/process.md).
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
 /// Records the periods whose entries were lost, and keeps dates right when the clock is set
-/// (docs/protocol/scheduling.md). Private to this library.
+/// (services/running/scheduling/README.md). Private to this library.
 #pragma once
 
 #include "services/plant_book/rules/change.h"

@@ -1,5 +1,5 @@
 /// Moves a lot along its route: sampling, skipped steps, rework loops and timed waits
-/// (docs/protocol/process-rules.md). Private to this library.
+/// (docs/rules/process.md). Private to this library.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-/// Plants in which people carry the lots (docs/protocol/manual-jobs.md). A lot there waits for its
+/// Plants in which people carry the lots (docs/rules/jobs.md). A lot there waits for its
 /// next step wherever it is, and a track-in sets its location. Private to this library.
 #pragma once
 

@@ -1,5 +1,5 @@
 /// Reticles and bottles of resist: what a job takes of them, and what people do with them
-/// (docs/protocol/materials.md).
+/// (docs/rules/process.md).
 #pragma once
 
 #include "platform/base/result.h"

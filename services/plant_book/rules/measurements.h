@@ -1,5 +1,5 @@
 /// Records a job's measurements and checks them against their limits
-/// (docs/protocol/measurements.md).
+/// (docs/rules/process.md).
 #pragma once
 
 #include <span>

@@ -1,5 +1,5 @@
 /// Creates the results that wafers owe after a rework, and keeps lots from evading them
-/// (docs/protocol/process-rules.md). Private to this library.
+/// (docs/rules/process.md). Private to this library.
 #pragma once
 
 #include <cstdint>

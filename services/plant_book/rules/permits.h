@@ -1,5 +1,5 @@
 /// Start permits: each order is revalidated just before its job starts, and is recalled if it is no
-/// longer allowed (docs/protocol/job-starts.md).
+/// longer allowed (docs/rules/jobs.md).
 #pragma once
 
 #include "platform/base/feature_table.h"

@@ -1,5 +1,5 @@
 /// Gives a lot its own version of its route, for an experiment or an unplanned rework
-/// (docs/protocol/private-routes.md). Private to this library.
+/// (docs/rules/changes.md). Private to this library.
 #pragma once
 
 #include "services/plant_book/rules/change.h"

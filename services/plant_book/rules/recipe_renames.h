@@ -1,5 +1,5 @@
 /// Makes qualifications and recipe states follow their operations when an edit renames a recipe
-/// (docs/protocol/route-edits.md). Private to this library.
+/// (docs/rules/changes.md). Private to this library.
 #pragma once
 
 #include <map>

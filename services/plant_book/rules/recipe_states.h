@@ -1,5 +1,5 @@
 /// Whether people let the plant work by a recipe, and which bodies of it they have approved
-/// (docs/protocol/recipes.md).
+/// (docs/rules/process.md).
 #pragma once
 
 #include <string>

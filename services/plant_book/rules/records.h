@@ -1,4 +1,4 @@
-/// Writes the details and notes of a lot's history (docs/protocol/lot.md). Without
+/// Writes the details and notes of a lot's history (docs/rules/lots.md). Without
 /// feature::kCompleteHistory, these functions record nothing. Private to this library.
 #pragma once
 

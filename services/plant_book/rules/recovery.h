@@ -1,6 +1,6 @@
 /// Reconciles the lots with the tools' job records. After any full restart, the book may have been
 /// restored from a backup, so the tools may have run jobs that are not recorded in it
-/// (docs/protocol/job-starts.md).
+/// (docs/rules/jobs.md).
 #pragma once
 
 #include <functional>

@@ -1,4 +1,4 @@
-/// Reworks that people order, and the limits of rework loops (docs/protocol/process-rules.md).
+/// Reworks that people order, and the limits of rework loops (docs/rules/process.md).
 /// Private to this library.
 #pragma once
 

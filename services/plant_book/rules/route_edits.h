@@ -1,4 +1,4 @@
-/// Carries the edits of a route to the lots in WIP (docs/protocol/route-edits.md). All of it needs
+/// Carries the edits of a route to the lots in WIP (docs/rules/changes.md). All of it needs
 /// feature::kOperationIdentity. Private to this library.
 #pragma once
 

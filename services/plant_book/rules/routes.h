@@ -1,4 +1,4 @@
-/// Route versions (docs/protocol/lot.md). A lot keeps its original sequence of operations until an
+/// Route versions (docs/rules/lots.md). A lot keeps its original sequence of operations until an
 /// engineer switches it to the current one, so editing a route never causes a lot to repeat or skip
 /// a step.
 #pragma once
@@ -31,7 +31,7 @@ RouteAssignment assign_routes(const Book& book, const stations::PlantModel& mode
 /// Errors: kRefused.
 Result<void> check_model_supported(const Book& book, const stations::PlantModel& model);
 
-/// Returns true if an engineer has edited the route for one lot (docs/protocol/private-routes.md).
+/// Returns true if an engineer has edited the route for one lot (docs/rules/changes.md).
 bool is_private(const stations::Route& route);
 /// Estimates the memory that a copy of the route needs, in bytes.
 std::size_t estimate_memory(const stations::Route& route);

@@ -1,5 +1,5 @@
 /// Finds the lots that are blocked until an operator acts, and suggests a command for each cause
-/// (docs/protocol/waits.md). Held lots and stalled orders have separate alarms.
+/// (docs/rules/lots.md). Held lots and stalled orders have separate alarms.
 #pragma once
 
 #include <map>

@@ -1,5 +1,5 @@
 /// Tracks what jobs and time do to a tool: its setup, cascade interval and PM
-/// (docs/protocol/process-rules.md). Private to this library.
+/// (docs/rules/process.md). Private to this library.
 #pragma once
 
 #include "services/plant_book/rules/change.h"

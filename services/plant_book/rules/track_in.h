@@ -1,4 +1,4 @@
-/// Starts the jobs that people track in (docs/protocol/manual-jobs.md). Private to this library.
+/// Starts the jobs that people track in (docs/rules/jobs.md). Private to this library.
 #pragma once
 
 #include "services/plant_book/rules/change.h"

@@ -1,4 +1,4 @@
-/// Decides whether a person may track a lot in (docs/protocol/manual-jobs.md). The rules are those
+/// Decides whether a person may track a lot in (docs/rules/jobs.md). The rules are those
 /// of automatic dispatch, except that a queue-time zone ahead only causes a warning.
 #pragma once
 

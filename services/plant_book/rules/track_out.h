@@ -1,5 +1,5 @@
 /// Ends the jobs that people have tracked in, and undoes mistaken track-outs
-/// (docs/protocol/manual-jobs.md).
+/// (docs/rules/jobs.md).
 #pragma once
 
 #include <vector>

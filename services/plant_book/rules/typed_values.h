@@ -1,4 +1,4 @@
-/// Parses the measurements that a person enters at track-out (docs/protocol/manual-jobs.md).
+/// Parses the measurements that a person enters at track-out (docs/rules/jobs.md).
 #pragma once
 
 #include <cstddef>

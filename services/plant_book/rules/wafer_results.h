@@ -1,5 +1,5 @@
 /// Records what a job did to each wafer, and keeps failed and skipped wafers from continuing
-/// without a decision (docs/protocol/measurements.md#wafer-outcomes). Private to this library.
+/// without a decision (docs/rules/process.md#wafer-outcomes). Private to this library.
 #pragma once
 
 #include "services/plant_book/rules/change.h"

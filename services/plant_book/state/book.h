@@ -99,7 +99,7 @@ struct Obstacle {
   bool operator==(const Obstacle&) const = default;
 };
 
-// ---- materials (docs/protocol/materials.md)
+// ---- materials (docs/rules/process.md)
 
 struct BookReticle {
   std::string name;
@@ -120,7 +120,7 @@ struct BookBottle {
   bool operator==(const BookBottle&) const = default;
 };
 
-// ---- recipes (docs/protocol/recipes.md)
+// ---- recipes (docs/rules/process.md)
 
 /// The last decision of a person about a recipe that is not released.
 struct RecipeDecision {

@@ -1,4 +1,4 @@
-/// Binary encoding of the book and the plant model (docs/formats/plant-book.md).
+/// Binary encoding of the book and the plant model (services/plant_book/format.md).
 #pragma once
 
 #include "platform/base/bytes.h"

@@ -1,5 +1,5 @@
 /// Field lists for encoding and decoding the book (platform/wire/byte_fields.h), in the order given
-/// by docs/formats/plant-book.md. Private to this library.
+/// by services/plant_book/format.md. Private to this library.
 #pragma once
 
 #include "platform/wire/byte_fields.h"

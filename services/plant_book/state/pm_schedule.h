@@ -1,4 +1,4 @@
-/// The state machine of one tool's preventive maintenance (docs/protocol/process-rules.md).
+/// The state machine of one tool's preventive maintenance (docs/rules/process.md).
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,6 @@
-/// Encodes Book::earlier_routes with feature::kLargeLines (docs/formats/plant-book.md). A step that
-/// is also in the model's route, or in a preceding version of it, is stored as a reference. Private
-/// to this library.
+/// Encodes Book::earlier_routes with feature::kLargeLines (services/plant_book/format.md). A step
+/// that is also in the model's route, or in a preceding version of it, is stored as a reference.
+/// Private to this library.
 #pragma once
 
 #include "platform/wire/codec.h"

@@ -1,6 +1,6 @@
 /// Moves closed lots, and the older steps of long histories, from the book to the archive on each
-/// member's disk (docs/formats/lot-archive.md). The book numbers the entries, so all archives hold
-/// the same entries in the same order.
+/// member's disk (services/running/scheduling/archive.md). The book numbers the entries, so all
+/// archives hold the same entries in the same order.
 #pragma once
 
 #include <cstdint>

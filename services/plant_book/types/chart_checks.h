@@ -1,5 +1,5 @@
 /// What the plant book knows about the saved control charts, and the commands that keep it current
-/// (docs/protocol/charts.md).
+/// (services/running/charts/README.md).
 #pragma once
 
 #include <cstddef>

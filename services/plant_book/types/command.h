@@ -1,5 +1,5 @@
 /// The commands to the plant's book. Commands travel as ordered updates of the
-/// scheduling group and stand in its log (docs/formats/plant-book.md).
+/// scheduling group and stand in its log (services/plant_book/format.md).
 ///
 /// Each describes its fields once, for the bytes and for the messages of people (`kCommand` is its
 /// name there): `io("reason", x.reason)`. `io.unless_default` leaves a field out of a message if it
@@ -553,7 +553,7 @@ struct ReconcileTool {
   }
 };
 
-// ---- process rules (docs/protocol/process-rules.md)
+// ---- process rules (docs/rules/process.md)
 
 /// A decision that an idle lot does not run its next step.
 struct SkipStep {

@@ -10,7 +10,7 @@
 
 namespace cohort::services::dispatch {
 
-/// The dispatch rule, which selects the next lot for an idle station (docs/protocol/lot.md).
+/// The dispatch rule, which selects the next lot for an idle station (docs/rules/lots.md).
 enum class Policy : std::uint8_t {
   kFifo,               ///< Longest-waiting lot first.
   kLeastSetup,         ///< Shortest setup time first.

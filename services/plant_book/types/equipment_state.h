@@ -1,5 +1,5 @@
 /// The states of equipment after SEMI E10, and what their times say. Pure
-/// (docs/protocol/equipment-state.md holds the same table).
+/// (docs/rules/jobs.md holds the same table).
 #pragma once
 
 #include <array>

@@ -1,4 +1,4 @@
-/// Describes holds as data, for lot rows, news and alarms (docs/protocol/lot.md).
+/// Describes holds as data, for lot rows, news and alarms (docs/rules/lots.md).
 #pragma once
 
 #include <vector>

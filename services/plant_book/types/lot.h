@@ -1,4 +1,4 @@
-/// A lot and its state machine (docs/protocol/lot.md holds the same table).
+/// A lot and its state machine (docs/rules/lots.md holds the same table).
 #pragma once
 
 #include <array>
@@ -303,7 +303,7 @@ struct Genealogy {
   bool empty() const { return merges.empty() && scraps.empty(); }
 };
 
-/// A lot's state under the rules of its route (docs/protocol/process-rules.md). With
+/// A lot's state under the rules of its route (docs/rules/process.md). With
 /// feature::kDerivedRules, only update_rules() writes the fields other than `skipped_steps`.
 struct LotFlow {
   PlantTime wait_until_ms = 0;  ///< End of the current timed wait; zero if there is none.

@@ -1,5 +1,5 @@
 /// A job's wafer means as they travel from the station service to the book without
-/// feature::kNamedValues, which uses stations/job_results.h (docs/protocol/measurements.md).
+/// feature::kNamedValues, which uses stations/job_results.h (docs/rules/process.md).
 #pragma once
 
 #include <cstddef>

@@ -1,4 +1,4 @@
-/// The commands with which people report their work at a tool (docs/protocol/manual-jobs.md). See
+/// The commands with which people report their work at a tool (docs/rules/jobs.md). See
 /// command.h for the conventions.
 #pragma once
 

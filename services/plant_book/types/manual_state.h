@@ -1,4 +1,4 @@
-/// The book's record of the jobs that people track in and out (docs/protocol/manual-jobs.md). It is
+/// The book's record of the jobs that people track in and out (docs/rules/jobs.md). It is
 /// empty without feature::kManualJobs.
 #pragma once
 

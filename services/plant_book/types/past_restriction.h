@@ -1,5 +1,5 @@
 /// The restrictions that have ended, by which a late entry is judged
-/// (docs/protocol/manual-jobs.md#late-entry). Empty without feature::kPastRestrictions.
+/// (docs/rules/jobs.md#late-entry). Empty without feature::kPastRestrictions.
 #pragma once
 
 #include <algorithm>

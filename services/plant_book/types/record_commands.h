@@ -1,5 +1,5 @@
 /// The commands that correct and complete a lot's record, and the state that they need
-/// (docs/protocol/lot-records.md). See command.h for the conventions.
+/// (docs/rules/lots.md). See command.h for the conventions.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-/// The command that gives a lot a private route (docs/protocol/private-routes.md). See command.h
+/// The command that gives a lot a private route (docs/rules/changes.md). See command.h
 /// for the conventions.
 #pragma once
 

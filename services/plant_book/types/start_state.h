@@ -1,4 +1,4 @@
-/// The book's record of which jobs may have started (docs/protocol/job-starts.md).
+/// The book's record of which jobs may have started (docs/rules/jobs.md).
 #pragma once
 
 #include <compare>

@@ -1,5 +1,5 @@
 /// The bounded summary of what has happened to wafers, from which the process rules are derived
-/// (docs/protocol/process-rules.md). Step numbers refer to the lot's current route version.
+/// (docs/rules/process.md). Step numbers refer to the lot's current route version.
 #pragma once
 
 #include <cstdint>

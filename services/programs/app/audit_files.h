@@ -1,5 +1,6 @@
 /// A site's own copy of the audit trail: one record a line, in files that are only ever added to
-/// (docs/formats/audit.md). No file is deleted by the program; files may be archived by hand.
+/// (services/running/operators/audit.md). No file is deleted by the program; files may be archived
+/// by hand.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-/// The folder of one member's record on disk (docs/formats/record.md).
+/// The folder of one member's record on disk (services/running/recorder/format.md).
 #pragma once
 
 #include <filesystem>

@@ -1,5 +1,5 @@
 /// A part of the plant's record as a recording that cohort-console plays
-/// (docs/formats/recording.md). Pure.
+/// (services/clients/playback/README.md). Pure.
 #pragma once
 
 #include <cstdint>

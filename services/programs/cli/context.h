@@ -25,7 +25,7 @@ namespace cohort::cli {
 struct Context;
 
 /// The connection to a running plant. Commands that also work on files reach the plant only through
-/// this interface, so that they build without it (docs/build.md).
+/// this interface, so that they build without it (cmake/README.md).
 class PlantConnection {
  public:
   virtual ~PlantConnection() = default;

@@ -1,5 +1,5 @@
 /// Tracks the alarm conditions that services last reported and compares them with the alarm table,
-/// so that alarms stay correct when news is lost. Does no I/O (docs/protocol/alarms.md).
+/// so that alarms stay correct when news is lost. Does no I/O (docs/reference/alarms.md).
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 /// One member of the alarm service: the replicated table, kept over the death of all members, and,
-/// at the oldest, what the plant's news mean for it (docs/protocol/alarms.md).
+/// at the oldest, what the plant's news mean for it (docs/reference/alarms.md).
 #pragma once
 
 #include "platform/client/process.h"

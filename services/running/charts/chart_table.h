@@ -1,5 +1,5 @@
 /// The replicated state of the charts service: a deterministic state machine that checks runs and
-/// records which holds and alarms are outstanding (docs/protocol/charts.md).
+/// records which holds and alarms are outstanding (services/running/charts/README.md).
 #pragma once
 
 #include <map>

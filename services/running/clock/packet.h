@@ -1,4 +1,4 @@
-/// What members of the clock send each other by UDP (docs/protocol/cluster-clock.md). Pure.
+/// What members of the clock send each other by UDP (sensors/clock/README.md). Pure.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 /// Heartbeats between a member and its supervisor, the remote execution process that started it
-/// (docs/protocol/restart.md, "Hung members"). Heartbeats are sent as direct records, which never
-/// leave the host and are not delayed by state transfers or view changes.
+/// (services/running/restart/README.md, "Hung members"). Heartbeats are sent as direct records,
+/// which never leave the host and are not delayed by state transfers or view changes.
 #pragma once
 
 #include <cstdint>

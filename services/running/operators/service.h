@@ -1,5 +1,6 @@
 /// One member of operators: the replicated state, kept over the death of all members; for the
-/// requests that it coordinates, the way to the services and back (docs/protocol/operators.md).
+/// requests that it coordinates, the way to the services and back
+/// (services/running/operators/README.md).
 #pragma once
 
 #include <cstdint>

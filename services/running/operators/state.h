@@ -1,6 +1,6 @@
 /// The whole replicated state of the service operators: people, the commands that are under way,
-/// and the audit trail (docs/protocol/operators.md). Pure: the same changes in the same order make
-/// the same state at every member, and from a log on disk.
+/// and the audit trail (services/running/operators/README.md). Pure: the same changes in the same
+/// order make the same state at every member, and from a log on disk.
 #pragma once
 
 #include <cstdint>

@@ -15,7 +15,7 @@
 
 namespace cohort::services::operators {
 
-/// What one record says (docs/formats/audit.md); empty texts are left out.
+/// What one record says (services/running/operators/audit.md); empty texts are left out.
 struct Event {
   bool in_full = false;  ///< `what` and `reason` may be long: older releases do not write that
   std::string event;     ///< "asked", "done", "refused", "unknown", "log-in", "log-in-refused" ...

@@ -1,4 +1,5 @@
-/// A chapter: a snapshot and the consecutive entries that follow it (docs/formats/record.md).
+/// A chapter: a snapshot and the consecutive entries that follow it
+/// (services/running/recorder/format.md).
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 /// Packs closed chapters and applies the retention limits, one background write at a time
-/// (docs/protocol/recorder.md#retention).
+/// (services/running/recorder/README.md#retention).
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-/// The handover notes of expired chapters (docs/protocol/recorder.md#handover-notes).
+/// The handover notes of expired chapters (services/running/recorder/README.md#handover-notes).
 #pragma once
 
 #include <cstdint>

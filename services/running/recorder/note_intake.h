@@ -1,4 +1,4 @@
-/// Accepts handover notes and submits them to the record (docs/protocol/recorder.md).
+/// Accepts handover notes and submits them to the record (services/running/recorder/README.md).
 #pragma once
 
 #include "platform/tools/replicated_data.h"

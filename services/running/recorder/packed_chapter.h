@@ -1,5 +1,5 @@
 /// A closed chapter in compressed blocks, with an index by lot, station, subject and time
-/// (docs/formats/record.md#packed-chapters).
+/// (services/running/recorder/format.md#packed-chapters).
 #pragma once
 
 #include <cstdint>

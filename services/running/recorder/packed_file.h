@@ -1,5 +1,5 @@
 /// Compressed, checksummed sections: the container of the recorder's packed files
-/// (docs/formats/record.md#packed-files).
+/// (services/running/recorder/format.md#packed-files).
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,6 @@
 /// One member's copy of the record: chapters of consecutive entries, each in its own file
-/// (docs/formats/record.md). Single-threaded. Reads block on disk I/O, except for the open chapter.
+/// (services/running/recorder/format.md). Single-threaded. Reads block on disk I/O, except for the
+/// open chapter.
 #pragma once
 
 #include <cstdint>

@@ -15,7 +15,8 @@
 
 namespace cohort::services::recorder {
 
-/// What a file of the record consists of: first a state, then entries (docs/formats/record.md).
+/// What a file of the record consists of: first a state, then entries
+/// (services/running/recorder/format.md).
 struct Item {
   std::uint64_t number = 0;  ///< of the entry; of a state: of the last entry before it
   WallTime at;

@@ -1,5 +1,5 @@
 /// One member of the recorder: the replicated state of the record, its copy on disk, and, at the
-/// oldest, the gathering of what happens (docs/protocol/recorder.md).
+/// oldest, the gathering of what happens (services/running/recorder/README.md).
 #pragma once
 
 #include <deque>

@@ -1,5 +1,5 @@
-/// The folder that holds one member's record (docs/formats/record.md). It contains record stores
-/// for unpacked chapters, and plain files that are written in one piece.
+/// The folder that holds one member's record (services/running/recorder/format.md). It contains
+/// record stores for unpacked chapters, and plain files that are written in one piece.
 #pragma once
 
 #include <cstdint>

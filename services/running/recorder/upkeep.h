@@ -1,5 +1,5 @@
 /// A member's background work: it drives the keeper, copies missing chapters and notes from the
-/// other members, and raises the retention alarm (docs/protocol/recorder.md).
+/// other members, and raises the retention alarm (services/running/recorder/README.md).
 #pragma once
 
 #include <optional>

@@ -1,5 +1,5 @@
 /// Finds out when a network path to another site is lost or back, from the daemon's own status; for
-/// plants whose sites have two (docs/formats/frame.md). Pure.
+/// plants whose sites have two (platform/wire/frame.md). Pure.
 #pragma once
 
 #include <map>

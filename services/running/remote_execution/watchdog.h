@@ -1,5 +1,5 @@
 /// Kills hung members at one site and raises an alarm for each. The normal restart rules then
-/// replace the killed members (docs/protocol/restart.md, "Hung members").
+/// replace the killed members (services/running/restart/README.md, "Hung members").
 #pragma once
 
 #include <cstdint>

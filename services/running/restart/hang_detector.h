@@ -1,4 +1,5 @@
-/// Distinguishes a hung process from a slow one (docs/protocol/restart.md, "Hung members").
+/// Distinguishes a hung process from a slow one (services/running/restart/README.md, "Hung
+/// members").
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 /// When to ask for the replacement of a member that is missing: a pure table of places, driven by
-/// the oldest member of a group (docs/protocol/restart.md).
+/// the oldest member of a group (services/running/restart/README.md).
 ///
 /// A place is a site at which the plant file wants a member. A place without a member is asked for
 /// after a grace time, then again with growing pauses; after kStartsInWindow starts within the

@@ -1,4 +1,4 @@
-/// Verifies a station's recipe before a job (docs/protocol/recipes.md). Normally the tool's recipe
+/// Verifies a station's recipe before a job (docs/rules/process.md). Normally the tool's recipe
 /// body is only compared with the approved body. The approved body is downloaded only if the tool
 /// profile requires it or an operator requests it.
 #pragma once

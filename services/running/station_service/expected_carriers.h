@@ -1,6 +1,6 @@
 /// Tracks the carriers assigned to each tool's load ports and which of them have been announced, so
 /// that each is announced before arrival and cancelled if diverted. This is part of the service's
-/// replicated table (docs/protocol/station-service.md).
+/// replicated table (services/running/station_service/README.md).
 #pragma once
 
 #include <cstdint>

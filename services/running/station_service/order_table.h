@@ -1,6 +1,7 @@
 /// The replicated state of a station service: the orders, the members that started them, those that
 /// took them over, the carriers that come to its tools, and what was heard on their links. Pure;
-/// changed by the same calls in the same order at all members (docs/protocol/station-service.md).
+/// changed by the same calls in the same order at all members
+/// (services/running/station_service/README.md).
 #pragma once
 
 #include <cstdint>

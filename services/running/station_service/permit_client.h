@@ -1,4 +1,4 @@
-/// Client that station services use to request start permits (docs/protocol/job-starts.md). It also
+/// Client that station services use to request start permits (docs/rules/jobs.md). It also
 /// polls the scheduling service for closed orders, so that a coordinator never waits indefinitely
 /// for a failed station.
 #pragma once

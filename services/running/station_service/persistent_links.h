@@ -1,6 +1,6 @@
 /// Persistent links to third-party tools. Each tool has a single link for jobs, events and
 /// readings, owned by one member at a time. The owner forwards the tool's reports to the plant
-/// (docs/protocol/station-service.md).
+/// (services/running/station_service/README.md).
 #pragma once
 
 #include <functional>

@@ -1,5 +1,5 @@
 /// One member of a station service: emulsion, processing and transport are three groups of these,
-/// each with the stations that it owns (docs/protocol/station-service.md).
+/// each with the stations that it owns (services/running/station_service/README.md).
 #pragma once
 
 #include <cstdint>

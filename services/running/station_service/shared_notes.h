@@ -1,6 +1,6 @@
 /// Replicates the events received on a tool's persistent link (stations/host/tool_notes.h) by safe
 /// ABCAST. Events are acknowledged only after replication, so the tool retains any event that the
-/// members have not yet received (docs/protocol/station-service.md).
+/// members have not yet received (services/running/station_service/README.md).
 #pragma once
 
 #include <cstddef>

@@ -1,5 +1,5 @@
 /// Keeps a member's stations and stockers in sync with the plant model, so that `cohort plant
-/// apply` does not require a restart (docs/protocol/station-changes.md).
+/// apply` does not require a restart (docs/rules/changes.md).
 #pragma once
 
 #include <functional>

@@ -1,7 +1,7 @@
 /// Serves tools that connect to the host (`link.tool_connects`). From level 4, every member listens
 /// for them, and the member that accepts a connection forwards its bytes to and from the link owner
-/// (docs/protocol/station-service.md). The member on a serial device's host forwards that device's
-/// bytes in the same way.
+/// (services/running/station_service/README.md). The member on a serial device's host forwards that
+/// device's bytes in the same way.
 #pragma once
 
 #include <cstddef>

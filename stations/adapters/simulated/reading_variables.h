@@ -1,5 +1,5 @@
 /// What every simulated station lets its hosts read at any time: its name and clocks, its condition
-/// and its sensors (docs/formats/equipment.md).
+/// and its sensors (stations/simulated/README.md).
 #pragma once
 
 #include <cstdint>

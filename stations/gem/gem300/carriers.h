@@ -1,6 +1,6 @@
 /// Carriers at equipment (SEMI E87): a host announces the next one and its content; the equipment
 /// reads its id and looks into its slots; if that differs from the announcement, the host has to
-/// decide, and until then no wafer may be taken out. S3F17. State tables: docs/formats/gem.md.
+/// decide, and until then no wafer may be taken out. S3F17. State tables: stations/gem/README.md.
 /// Pure.
 #pragma once
 

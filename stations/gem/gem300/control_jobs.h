@@ -3,7 +3,7 @@
 /// S16F27.
 ///
 /// The equipment's program starts the process job that next_job() names, and calls look() whenever
-/// one has ended, or material has come. State table: docs/formats/gem.md. Pure.
+/// one has ended, or material has come. State table: stations/gem/README.md. Pure.
 #pragma once
 
 #include <array>

@@ -1,4 +1,4 @@
-/// Event names of 300 mm equipment, one for each state transition in docs/formats/gem.md. Users
+/// Event names of 300 mm equipment, one for each state transition in stations/gem/README.md. Users
 /// select events by name, so each name describes what happened.
 #pragma once
 

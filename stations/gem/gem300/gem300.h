@@ -4,7 +4,7 @@
 /// happens; each duty is a class of its own.
 ///
 /// Every transition of their state tables is an event, numbered as in the standard from a first one
-/// on (docs/formats/gem.md).
+/// on (stations/gem/README.md).
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 /// Load ports (SEMI E87): where carriers come to equipment, and go. The equipment's program says
 /// what happens at each; a host takes them out of service, reserves them, and says whether people
-/// or vehicles serve them. S3F25 and S3F27. State table: docs/formats/gem.md. Pure.
+/// or vehicles serve them. S3F25 and S3F27. State table: stations/gem/README.md. Pure.
 #pragma once
 
 #include <array>

@@ -1,5 +1,5 @@
 /// What equipment spends its time with (SEMI E116): idle, busy with what, or blocked by what. State
-/// table: docs/formats/gem.md. Pure: the time is handed in.
+/// table: stations/gem/README.md. Pure: the time is handed in.
 #pragma once
 
 #include <array>

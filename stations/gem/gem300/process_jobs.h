@@ -2,7 +2,7 @@
 /// outcome, and gets its events. Stream 16; its attributes by S14F1.
 ///
 /// The equipment's program moves each job on by change(); the host does by its commands. What the
-/// state table (docs/formats/gem.md) does not allow is refused. Pure.
+/// state table (stations/gem/README.md) does not allow is refused. Pure.
 #pragma once
 
 #include <array>

@@ -1,5 +1,5 @@
 /// Wafers at equipment, each followed by itself (SEMI E90): its place, and the state of its
-/// processing. State tables: docs/formats/gem.md. Pure.
+/// processing. State tables: stations/gem/README.md. Pure.
 #pragma once
 
 #include <array>

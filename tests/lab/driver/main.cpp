@@ -1,4 +1,4 @@
-/// cohort-lab: does to plants of real processes what the world does to them (docs/testing.md).
+/// cohort-lab: does to plants of real processes what the world does to them (tests/README.md).
 #include <fmt/format.h>
 #include <sched.h>
 #include <signal.h>

@@ -1,4 +1,4 @@
-/// A tool's SECS/GEM dialect, drawn from independent traits (docs/plant-simulator.md#dialects).
+/// A tool's SECS/GEM dialect, drawn from independent traits (tests/plant_sim/README.md#dialects).
 #pragma once
 
 #include <bitset>

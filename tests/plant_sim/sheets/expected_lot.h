@@ -1,4 +1,4 @@
-/// What should happen to a lot of a sheet line, according to docs/protocol/route-edits.md. It is
+/// What should happen to a lot of a sheet line, according to docs/rules/changes.md. It is
 /// derived from the flows and from what the plant has told the engineer, never from the model.
 #pragma once
 

@@ -1,5 +1,5 @@
 /// The process flows of a line, as its engineers know them. They are written as sheets, and are the
-/// only source of what should happen to a wafer (docs/plant-simulator.md#sheet-lines).
+/// only source of what should happen to a wafer (tests/plant_sim/README.md#sheet-lines).
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
 /// Runs a line whose model comes from sheets, and judges it by the flows behind those sheets
-/// (docs/plant-simulator.md#sheet-lines).
+/// (tests/plant_sim/README.md#sheet-lines).
 #pragma once
 
 #include <map>

@@ -194,7 +194,7 @@ class TstWipSheet : public QObject {
 
   void pilotLineSheet_loadsUnedited() {
     std::ifstream in(qgetenv("COHORT_TEST_DATA").toStdString() + "/pilot-line/wip.csv");
-    if (!in) QSKIP("set COHORT_TEST_DATA to a folder with the pilot-line data (docs/testing.md)");
+    if (!in) QSKIP("set COHORT_TEST_DATA to a folder with the pilot-line data (tests/README.md)");
     const WipReading reading = read_wip_text({std::istreambuf_iterator<char>(in), {}}, {});
     QCOMPARE(reading.lots.size(), 6U);
     QVERIFY(reading.report.warnings.empty() && reading.report.omissions.empty());

@@ -1,4 +1,4 @@
-// Goal: what is delivered next follows docs/protocol/delivery.md, row by row.
+// Goal: what is delivered next follows platform/core/delivery.md, row by row.
 // Method: one site's streams are fed by hand; the order in which its entries are done is compared.
 #include "platform/core/delivery.h"
 

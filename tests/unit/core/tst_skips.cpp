@@ -1,5 +1,5 @@
 // Goal: who answers one site costs the others nothing: skips of what went to one site alone wait
-// for the next Status, and nobody ever waits for them (docs/protocol/cbcast.md). Method: four
+// for the next Status, and nobody ever waits for them (platform/core/cbcast.md). Method: four
 // sites, one client each; frames that leave a site are counted.
 #include <QtTest/QtTest>
 

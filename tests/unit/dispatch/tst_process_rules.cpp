@@ -1,4 +1,4 @@
-// Goal: the book follows docs/protocol/process-rules.md.
+// Goal: the book follows docs/rules/process.md.
 // Method: a line with one family of two tools, whose transfers complete at once.
 #include <fmt/format.h>
 

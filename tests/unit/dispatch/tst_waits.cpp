@@ -1,4 +1,4 @@
-// Goal: lots wait where and only as long as docs/protocol/waits.md says, and PMs follow the last
+// Goal: lots wait where and only as long as docs/rules/lots.md says, and PMs follow the last
 // PM. Method: a line with two areas, whose transfers complete at once; then random commands.
 #include <QtTest>
 #include <algorithm>

@@ -13,7 +13,7 @@ namespace {
 
 constexpr WallTime kEndOfTime{limits::kTimeNs};
 
-/// Returns each reading's weight as docs/protocol/runs.md defines it. `end` ends the period.
+/// Returns each reading's weight as sensors/runs/README.md defines it. `end` ends the period.
 std::vector<double> weights_of(const std::vector<Reading>& readings, WallTime end) {
   // Readings within a microsecond have one timestamp, and share its interval.
   std::vector<std::pair<WallTime, std::size_t>> ties;

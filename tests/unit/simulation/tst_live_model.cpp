@@ -53,7 +53,7 @@ class TstLiveModel : public QObject {
   void smt2020_converts() {
     for (const char* name : {"/smt2020/SMT2020_HVLM", "/smt2020/SMT2020_LVHM"}) {
       const auto files = read_folder(qgetenv("COHORT_TEST_DATA").toStdString() + name);
-      if (!files) QSKIP("set COHORT_TEST_DATA to a folder with the SMT2020 data (docs/testing.md)");
+      if (!files) QSKIP("set COHORT_TEST_DATA to a folder with the SMT2020 data (tests/README.md)");
       verify_round_trip(read_smt2020(*files).value());
     }
   }

@@ -66,7 +66,7 @@ class TestFabFile : public QObject {
   void testbed_writtenAndRead_behavesTheSame() {
     const std::filesystem::path data = qEnvironmentVariable("COHORT_TEST_DATA").toStdString();
     if (!std::filesystem::exists(data / "smt2020")) {
-      QSKIP("set COHORT_TEST_DATA to a folder with the SMT2020 data (docs/testing.md)");
+      QSKIP("set COHORT_TEST_DATA to a folder with the SMT2020 data (tests/README.md)");
     }
     for (const char* name : {"SMT2020_HVLM", "SMT2020_LVHM"}) {
       const auto files = read_folder(data / "smt2020" / name);

@@ -88,7 +88,7 @@ std::filesystem::path testbed() {
 }
 
 constexpr const char* kNoData =
-    "set COHORT_TEST_DATA to a folder with the SMT2020 data (docs/testing.md)";
+    "set COHORT_TEST_DATA to a folder with the SMT2020 data (tests/README.md)";
 
 Result<Fab> read_testbed(const char* name) {
   const auto files = read_folder(testbed() / name);

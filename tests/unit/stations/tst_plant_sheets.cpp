@@ -72,7 +72,7 @@ class PlantSheetsTest : public QObject {
   void converts_the_published_flow_unedited() {
     const std::filesystem::path folder = qgetenv("COHORT_TEST_DATA").toStdString() + "/pilot-line";
     if (!std::filesystem::exists(folder)) {
-      QSKIP("set COHORT_TEST_DATA to a folder with pilot-line (docs/testing.md)");
+      QSKIP("set COHORT_TEST_DATA to a folder with pilot-line (tests/README.md)");
     }
     const SheetOutcome line = convert_files(load_sheet_folder(folder));
     VERIFY_CONVERTED(line);

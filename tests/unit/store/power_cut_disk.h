@@ -1,7 +1,7 @@
 /// A disk under SQLite that loses power, fails and fills up where a test says (a VFS of SQLite,
 /// which is the default one while an object of this lives). Files have two layers: what programs
 /// see, and what is durable; a write gets from one to the other with the file's next sync, and
-/// before that whole, in part, or not at all. Source: design of the crash suite in docs/testing.md.
+/// before that whole, in part, or not at all. Source: design of the crash suite in tests/README.md.
 #pragma once
 
 #include <sqlite3.h>

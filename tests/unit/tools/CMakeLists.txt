@@ -24,7 +24,7 @@ cohort_add_test(
   SOURCES tst_large_states.cpp plant_harness.h
   DEPS store tools client core wire task base)
 
-# What each call costs: docs/costs.md. A new tool is measured by a new file costs_of_NAME.cpp.
+# What each call costs: platform/tools/costs.md. A new tool is measured by a new file costs_of_NAME.cpp.
 file(GLOB costs CONFIGURE_DEPENDS costs/costs_of_*.cpp)
 cohort_add_test(
   tst_costs LABEL unit

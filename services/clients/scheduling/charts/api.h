@@ -1,5 +1,5 @@
-/// The messages between the charts service and scheduling (docs/protocol/charts.md). All of them
-/// need feature::kChartChecks. Runs are named by their job keys.
+/// The messages between the charts service and scheduling (services/running/charts/README.md). All
+/// of them need feature::kChartChecks. Runs are named by their job keys.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-/// Client API for reading whole lot records (docs/protocol/lot-records.md). All of it needs
+/// Client API for reading whole lot records (docs/rules/lots.md). All of it needs
 /// feature::kLotRecords.
 #pragma once
 

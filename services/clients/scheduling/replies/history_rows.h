@@ -1,4 +1,4 @@
-/// The rows of a lot's history in scheduling's replies (docs/protocol/lot.md). Part of api.h.
+/// The rows of a lot's history in scheduling's replies (docs/rules/lots.md). Part of api.h.
 #pragma once
 
 #include <cstdint>

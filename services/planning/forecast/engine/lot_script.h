@@ -1,4 +1,4 @@
-/// Routes a plant's lots through the engine by the book's rules (docs/protocol/process-rules.md),
+/// Routes a plant's lots through the engine by the book's rules (docs/rules/process.md),
 /// with the plant's own draws, and records their progress.
 #pragma once
 

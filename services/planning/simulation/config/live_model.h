@@ -1,4 +1,4 @@
-/// Converts a simulation model to the model of a live plant (docs/formats/conversion.md).
+/// Converts a simulation model to the model of a live plant (docs/formats/simulation.md).
 #pragma once
 
 #include <cstdint>

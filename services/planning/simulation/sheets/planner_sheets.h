@@ -1,5 +1,5 @@
 /// Reads a fab from a planner's three tables: tools, routes and lots. See
-/// docs/formats/planner-sheets.md for the columns.
+/// docs/formats/simulation.md for the columns.
 #pragma once
 
 #include <optional>

@@ -43,7 +43,7 @@ void explain_missing_header(const SheetSource& source, const SheetSchema& schema
   for (const std::string_view name : missing_columns(header, schema)) {
     log.error(
         fmt::format("{}:{}: the column '{}' is missing; add it or rename a heading (see "
-                    "docs/formats/planner-sheets.md)",
+                    "docs/formats/simulation.md)",
                     input->name(), header.line, name));
   }
 }
@@ -162,7 +162,7 @@ void Sheet::match_column(std::size_t index, const SheetSchema& schema, table::Co
   if (table::is_one_of(name, {"price", "cost", "comment", "comments", "note", "notes"}))
     return usage.ignore(index, "no effect on the model");
   if (advice.empty() && (column.is_numeric() || suggests_capacity_data(column.heading))) {
-    advice = "its heading or unit is unknown (see docs/formats/planner-sheets.md)";
+    advice = "its heading or unit is unknown (see docs/formats/simulation.md)";
   }
   if (!advice.empty() && !column.is_empty()) usage.warn(index, advice);
 }

@@ -1,4 +1,4 @@
-/// Reads a fab from a data set of the SMT2020 testbed; see docs/formats/smt2020.md.
+/// Reads a fab from a data set of the SMT2020 testbed; see docs/formats/simulation.md.
 #pragma once
 
 #include "services/planning/simulation/tables/folder.h"

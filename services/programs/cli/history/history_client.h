@@ -154,7 +154,7 @@ task::Task<Result<wire::Message>> send_change(Context context, sensors::ChangeRe
 task::Task<Exit> change_history(Context context, sensors::ChangeRequest change, std::string done);
 
 /// For what members of the first release do not understand. Errors: kRefused: the plant still has
-/// such members (docs/protocol/upgrades.md); `what`: "readings can be taken back".
+/// such members (platform/base/levels.md); `what`: "readings can be taken back".
 task::Task<Result<void>> check_level(Context context, std::string what);
 
 /// Completes a change by the sensors that there are, and returns what to print once it is made.

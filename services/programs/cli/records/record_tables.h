@@ -1,4 +1,4 @@
-/// The tables of `cohort lots export` (docs/formats/lot-export.md).
+/// The tables of `cohort lots export` (docs/guide/lot-records.md).
 #pragma once
 
 #include <array>

@@ -1,4 +1,4 @@
-/// Formats simulation results as JSON. docs/formats/simulation-results.md lists the fields.
+/// Formats simulation results as JSON. docs/simulation.md lists the fields.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 /// The tables in a lot archive that speed up traces and wafer lookups
-/// (docs/formats/lot-archive.md). They are derived from the entries, may lag behind them, and do
-/// not exist until the first update().
+/// (services/running/scheduling/archive.md). They are derived from the entries, may lag behind
+/// them, and do not exist until the first update().
 #pragma once
 
 #include <cstdint>

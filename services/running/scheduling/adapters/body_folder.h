@@ -1,4 +1,4 @@
-/// Stores a member's approved recipe bodies in a folder, one per file (docs/protocol/recipes.md).
+/// Stores a member's approved recipe bodies in a folder, one per file (docs/rules/process.md).
 #pragma once
 
 #include <filesystem>

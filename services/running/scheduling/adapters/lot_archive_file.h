@@ -1,4 +1,4 @@
-/// A member's lot archive, stored in one SQLite file (docs/formats/lot-archive.md).
+/// A member's lot archive, stored in one SQLite file (services/running/scheduling/archive.md).
 #pragma once
 
 #include <array>

@@ -1,5 +1,5 @@
 /// Copies the runs that people have tracked out or voided from the book to the sensor history
-/// (docs/protocol/runs.md).
+/// (sensors/runs/README.md).
 #pragma once
 
 #include <functional>

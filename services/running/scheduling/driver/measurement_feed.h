@@ -1,5 +1,5 @@
-/// Copies a completed job and its wafer values to the sensor history (docs/protocol/runs.md and
-/// measurements.md).
+/// Copies a completed job and its wafer values to the sensor history (sensors/runs/README.md and
+/// docs/rules/process.md).
 #pragma once
 
 #include <cstddef>

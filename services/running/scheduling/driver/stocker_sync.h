@@ -1,5 +1,5 @@
 /// Synchronizes each stocker's inventory with the book. It compares complete inventories, so it
-/// works regardless of how a lot entered or left the stocker (docs/protocol/job-starts.md).
+/// works regardless of how a lot entered or left the stocker (docs/rules/jobs.md).
 #pragma once
 
 #include <map>

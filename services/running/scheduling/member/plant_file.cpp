@@ -1,4 +1,5 @@
-// Decides at startup whether a changed plant file is applied (docs/protocol/scheduling.md).
+// Decides at startup whether a changed plant file is applied
+// (services/running/scheduling/README.md).
 #include <fmt/format.h>
 
 #include <utility>

@@ -1,5 +1,5 @@
 /// One member of scheduling: the replicated book, its log on disk, the oldest member's driver
-/// (docs/protocol/scheduling.md).
+/// (services/running/scheduling/README.md).
 #pragma once
 
 #include <cstdint>

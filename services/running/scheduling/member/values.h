@@ -1,6 +1,6 @@
-/// Captures the values that a user command can change, for the audit trail (docs/formats/audit.md).
-/// Changes are found by comparing the values before and after the command. The labels are part of
-/// the audit format.
+/// Captures the values that a user command can change, for the audit trail
+/// (services/running/operators/audit.md). Changes are found by comparing the values before and
+/// after the command. The labels are part of the audit format.
 #pragma once
 
 #include "platform/wire/values.h"

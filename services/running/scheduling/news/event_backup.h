@@ -1,5 +1,5 @@
 /// Keeps the events that the oldest member may not have posted yet, so that its successor can post
-/// them (docs/protocol/scheduling.md). Performs no I/O.
+/// them (services/running/scheduling/README.md). Performs no I/O.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 /// Posts the events and the changed rows of the plant book, in order, while this member is the
 /// oldest. From level 4 on, a failover neither loses nor repeats an event
-/// (docs/protocol/scheduling.md).
+/// (services/running/scheduling/README.md).
 #pragma once
 
 #include <deque>

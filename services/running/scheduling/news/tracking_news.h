@@ -1,4 +1,4 @@
-/// Builds the news of the jobs that people track in and out (docs/protocol/manual-jobs.md).
+/// Builds the news of the jobs that people track in and out (docs/rules/jobs.md).
 #pragma once
 
 #include <vector>

@@ -1,5 +1,5 @@
 /// Makes scheduling's state durable: in a logged group from level 4 on, and in the LegacyJournal
-/// before (docs/protocol/scheduling.md).
+/// before (services/running/scheduling/README.md).
 ///
 /// Released clients send plain ABCASTs, which the daemons do not log. So members apply a command at
 /// once and log it afterwards in a durable batch. Answers and orders wait for that batch.

@@ -1,5 +1,5 @@
 /// The per-member log used below level 4: a snapshot followed by the commands applied since
-/// (docs/formats/scheduling-log.md). Needed only to upgrade from releases 0.1 and 0.2.
+/// (services/running/scheduling/log.md). Needed only to upgrade from releases 0.1 and 0.2.
 #pragma once
 
 #include <cstdint>

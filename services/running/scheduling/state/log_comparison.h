@@ -1,6 +1,6 @@
 /// Compares the members' individual logs when a group starts without a group log, and distributes
-/// the longest log to all members (docs/protocol/scheduling.md). The state is replicated: all
-/// members make the same calls in the same order.
+/// the longest log to all members (services/running/scheduling/README.md). The state is replicated:
+/// all members make the same calls in the same order.
 #pragma once
 
 #include <algorithm>

@@ -1,5 +1,5 @@
 /// Encodes the scheduling service's log records and batches them for the group log
-/// (docs/formats/scheduling-log.md). Performs no I/O.
+/// (services/running/scheduling/log.md). Performs no I/O.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 /// State that the scheduling service stores alongside the book so that it can resume after a total
-/// restart (docs/protocol/scheduling.md). Performs no I/O.
+/// restart (services/running/scheduling/README.md). Performs no I/O.
 #pragma once
 
 #include <cstdint>

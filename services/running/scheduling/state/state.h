@@ -1,6 +1,7 @@
 /// The whole replicated state of scheduling: the plant's book, its place in the log, the plant
-/// clock, and, after a start, the comparison of the members' logs (docs/protocol/scheduling.md).
-/// Pure; changed by the same calls in the same order at all members.
+/// clock, and, after a start, the comparison of the members' logs
+/// (services/running/scheduling/README.md). Pure; changed by the same calls in the same order at
+/// all members.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 /// Writes the book's archive entries to this member's archive, and fetches missing entries from the
-/// other members (docs/formats/lot-archive.md).
+/// other members (services/running/scheduling/archive.md).
 #pragma once
 
 #include <cstdint>

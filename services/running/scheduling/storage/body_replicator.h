@@ -1,5 +1,5 @@
 /// Keeps this member's stored recipe bodies in sync with the approvals in the book
-/// (docs/protocol/recipes.md).
+/// (docs/rules/process.md).
 #pragma once
 
 #include <optional>

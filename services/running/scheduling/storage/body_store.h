@@ -1,4 +1,4 @@
-/// Storage for one member's approved recipe bodies, keyed by SHA-256 (docs/protocol/recipes.md).
+/// Storage for one member's approved recipe bodies, keyed by SHA-256 (docs/rules/process.md).
 #pragma once
 
 #include <set>

@@ -1,5 +1,5 @@
 /// The jobs in a lot's history, and the summary that lets a trace skip lots without reading them
-/// (docs/formats/lot-archive.md).
+/// (services/running/scheduling/archive.md).
 #pragma once
 
 #include <algorithm>

@@ -1,5 +1,5 @@
-/// Interface to one member's archive of closed lots and older steps (docs/formats/lot-archive.md).
-/// All members hold the same entries.
+/// Interface to one member's archive of closed lots and older steps
+/// (services/running/scheduling/archive.md). All members hold the same entries.
 #pragma once
 
 #include <algorithm>

@@ -1,5 +1,6 @@
 /// What the calls of the toolkit cost, counted by the daemons themselves, and who measures it. A
-/// new tool is measured in a file of its own, costs_of_NAME.cpp, and has its rows in docs/costs.md.
+/// new tool is measured in a file of its own, costs_of_NAME.cpp, and has its rows in
+/// platform/tools/costs.md.
 #pragma once
 
 #include <algorithm>

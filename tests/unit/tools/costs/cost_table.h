@@ -1,5 +1,5 @@
-/// The table of docs/costs.md as the test reads it: one row for each call, with the most that it
-/// may cost in a group of n members.
+/// The table of platform/tools/costs.md as the test reads it: one row for each call, with the most
+/// that it may cost in a group of n members.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,6 @@
-// Goal: no public call of the toolkit costs more multicasts or bytes than its row of docs/costs.md
-// says, and none is without a row. Method: each is made in groups of two sizes on a plant in
-// memory, and the daemons' own counters are read before and after.
+// Goal: no public call of the toolkit costs more multicasts or bytes than its row of
+// platform/tools/costs.md says, and none is without a row. Method: each is made in groups of two
+// sizes on a plant in memory, and the daemons' own counters are read before and after.
 #include <QtTest>
 #include <filesystem>
 #include <fstream>
@@ -64,8 +64,8 @@ class TstCosts : public QObject {
       measure(large_);
     }
     std::vector<std::string> faults;
-    rows_ = test::read_cost_table(text_of(root_ / "docs/costs.md"), faults);
-    for (const std::string& fault : faults) qWarning("docs/costs.md: %s", fault.c_str());
+    rows_ = test::read_cost_table(text_of(root_ / "platform/tools/costs.md"), faults);
+    for (const std::string& fault : faults) qWarning("platform/tools/costs.md: %s", fault.c_str());
     QVERIFY2(faults.empty(), "the table is as it should be");
   }
 
@@ -82,7 +82,7 @@ class TstCosts : public QObject {
                  call.c_str());
       } else if (!in_table.contains(call)) {
         ++missing;
-        qWarning("%s: %s has no row in docs/costs.md", where.c_str(), call.c_str());
+        qWarning("%s: %s has no row in platform/tools/costs.md", where.c_str(), call.c_str());
       }
     }
     QCOMPARE(missing, std::size_t{0});
