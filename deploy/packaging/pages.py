@@ -30,7 +30,16 @@ PAGES = {
     "docs/guide/operate.md": "operate.md",
     "docs/guide/experiments.md": "experiments.md",
     "docs/guide/recalls.md": "recalls.md",
+    "docs/guide/terminal.md": "terminal.md",
+    "docs/guide/lot-records.md": "lot-records.md",
+    "docs/guarantees.md": "guarantees.md",
+    "docs/rules/lots.md": "lots.md",
+    "docs/rules/process.md": "process.md",
+    "docs/rules/changes.md": "changes.md",
     "docs/rules/jobs.md": "jobs.md",
+    "docs/formats/calendar.md": "calendar.md",
+    "docs/formats/simulation.md": "simulation-models.md",
+    "docs/simulation.md": "simulation.md",
     "docs/formats/tables.md": "tables.md",
     "docs/reference/commands.md": "commands.md",
     "docs/reference/causes.md": "causes.md",
@@ -43,6 +52,7 @@ PAGES = {
     "docs/guide/planning.md": "planning.md",
     "docs/guide/deployment.md": "deployment.md",
     "docs/guide/upgrading.md": "upgrading.md",
+    "docs/guide/editions.md": "editions.md",
     "docs/guide/workstations.md": "workstations.md",
     "docs/guide/tool-access.md": "tool-access.md",
     "docs/guide/equipment.md": "equipment.md",
@@ -54,6 +64,7 @@ PAGES = {
     "docs/guide/retention.md": "retention.md",
     "docs/guide/one-machine.md": "one-machine.md",
     "docs/guide/operators.md": "operators.md",
+    "docs/reference/alarms.md": "alarms.md",
     "docs/reference/openapi.json": "openapi.json",
 }
 FOLDER = "/usr/share/doc/cohort"
@@ -79,17 +90,6 @@ def with_installed_names(text: str) -> str:
     for pattern, name in NAMES:
         text = re.sub(pattern, name, text)
     return text
-
-
-def without_tests(text: str) -> str:
-    """Removes a table's final "tests" column, because tests are not installed."""
-    lines = text.split("\n")
-    drops = False
-    for number, line in enumerate(lines):
-        drops = line.startswith("|") and (drops or line.endswith("| tests |"))
-        if drops:
-            lines[number] = line[:line.rindex("|", 0, -1) + 1]
-    return "\n".join(lines)
 
 
 def installed_page(source: str, text: str) -> str:
@@ -120,7 +120,7 @@ def installed_page(source: str, text: str) -> str:
     text = re.sub(r"^<!--.*?-->\n+", "", text, flags=re.MULTILINE | re.DOTALL)
     text = re.sub(rf" \({LINK}\)", remark, text)
     text = re.sub(LINK, link, text)
-    text = re.sub(r"\n{3,}", "\n\n", without_tests(text))
+    text = re.sub(r"\n{3,}", "\n\n", text)
     return with_installed_names(text)
 
 
