@@ -14,6 +14,10 @@ namespace {
 /// A process that handles fewer inputs a second has too little garbage to be worth a trim.
 constexpr std::size_t kTraffic = 500;
 constexpr std::size_t kQuietPart = 10;
+/// A plant in production is never quiet, and would keep the peak of each state transfer.
+constexpr std::size_t kMaxBusySeconds = 30;
+/// More inputs a second than the heartbeats of the largest plant.
+constexpr std::size_t kBusyTraffic = 2 * kTraffic;
 
 constexpr std::size_t kLargePage = 2 * 1024 * 1024;
 /// Kept in small pages, because large pages would cost a program without large messages memory.
@@ -39,11 +43,13 @@ void HeapTrim::after_turn(MonotonicTime now, std::size_t inputs) {
   this_second_ += inputs;
   if (now < second_ends_) return;
   busiest_ = std::max(busiest_, this_second_);
+  if (this_second_ >= kBusyTraffic) ++busy_seconds_;
   const bool over = busiest_ >= kTraffic && this_second_ * kQuietPart < busiest_;
   second_ends_ = now + seconds(1);
   this_second_ = 0;
-  if (!over) return;
+  if (!over && busy_seconds_ < kMaxBusySeconds) return;
   busiest_ = 0;
+  busy_seconds_ = 0;
   trim_();
 }
 

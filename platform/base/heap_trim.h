@@ -20,7 +20,7 @@ class HeapTrim {
 
   /// To be called after each turn, with the number of inputs that it handled. Ensures: trims once
   /// after each burst, in the first second with less than a tenth of the inputs of its busiest
-  /// second; never during a burst, which would need the memory again at once.
+  /// second. A burst would need the memory again at once, so it is trimmed only every 30 seconds.
   void after_turn(MonotonicTime now, std::size_t inputs);
   /// True if no trim is due, however few inputs follow.
   bool rests() const;
@@ -29,7 +29,8 @@ class HeapTrim {
   std::function<void()> trim_;
   MonotonicTime second_ends_{};
   std::size_t this_second_ = 0;
-  std::size_t busiest_ = 0;  ///< inputs of the busiest second since the last trim
+  std::size_t busiest_ = 0;       ///< inputs of the busiest second since the last trim
+  std::size_t busy_seconds_ = 0;  ///< Seconds of traffic since the last trim.
 };
 
 /// Makes the process keep up to kFreedBytesKept of freed memory until release_free_memory(), in

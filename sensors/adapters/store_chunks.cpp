@@ -9,7 +9,7 @@ namespace cohort::sensors {
 
 namespace {
 
-/// Bounds of the number of pending readings, each of which takes 24 to 48 bytes of memory.
+/// Bounds of the number of pending readings, which are kept in memory and in the journal.
 constexpr std::size_t kMinPendingLimit = 500'000;
 constexpr std::size_t kMaxPendingLimit = 2'700'000;
 /// Average number of readings per sensor that makes a chunk's header negligible.

@@ -1,76 +1,107 @@
 #include "sensors/adapters/tail.h"
 
 #include <algorithm>
-#include <bit>
 #include <iterator>
+#include <limits>
+
+#include "platform/base/assert.h"
+#include "sensors/store/chunk_codec.h"
 
 namespace cohort::sensors {
 
 namespace {
 
-/// All tails grow at the same time, so doubling them could waste half of the store's memory.
-template <typename T>
-void append_sparingly(std::vector<T>& all, const T& element) {
-  if (all.size() == all.capacity()) all.reserve(4 + all.size() + (all.size() / 4));
-  all.push_back(element);
+/// A block has at least this many readings, and fewer than twice as many.
+constexpr std::size_t kMinBlockReadings = 64;
+
+std::vector<Reading> decode_block(const Bytes& bytes) {
+  auto readings = codec::decode_chunk(bytes);
+  COHORT_ASSERT(readings.has_value(), "a block in memory is intact");
+  return std::move(*readings);
+}
+
+/// Returns the part of the sorted readings that is within [from, to].
+std::span<const Reading> within(std::span<const Reading> readings, WallTime from, WallTime to) {
+  const auto first = std::ranges::lower_bound(readings, from, {}, &Reading::time);
+  return {first, std::ranges::upper_bound(first, readings.end(), to, {}, &Reading::time)};
+}
+
+std::vector<Reading> merged_by_time(std::span<const Reading> a, std::span<const Reading> b) {
+  std::vector<Reading> merged;
+  merged.reserve(a.size() + b.size());
+  std::ranges::merge(a, b, std::back_inserter(merged), {}, &Reading::time, &Reading::time);
+  return merged;
 }
 
 }  // namespace
 
-std::size_t Tail::count_before(WallTime time) const {
-  if (ends_before(time)) return size();
-  const auto first = std::ranges::lower_bound(points_, time, {}, &Point::time);
-  return static_cast<std::size_t>(first - points_.begin());
+bool Tail::ends_before(WallTime time) const {
+  if (!latest_.empty()) return latest_.back().time < time;
+  return blocks_.empty() || blocks_.back().last < time;
 }
 
 bool Tail::overlaps(WallTime from, WallTime to) const {
-  const std::size_t first = count_before(from);
-  return first < size() && points_[first].time <= to;
+  const auto block = std::ranges::lower_bound(blocks_, from, {}, &Block::last);
+  if (block == blocks_.end()) return !within(latest_, from, to).empty();
+  return block->first <= to && !within(decode_block(block->bytes), from, to).empty();
 }
 
 std::vector<Reading> Tail::read(WallTime from, WallTime to) const {
-  const auto end = std::ranges::upper_bound(points_, to, {}, &Point::time);
-  return expand(count_before(from), static_cast<std::size_t>(end - points_.begin()));
-}
-
-std::vector<Reading> Tail::expand(std::size_t first, std::size_t end) const {
   std::vector<Reading> readings;
-  if (first >= end) return readings;
-  readings.reserve(end - first);
-  auto next = std::ranges::upper_bound(accuracies_, first, {}, &Accuracy::first);
-  for (std::size_t index = first; index < end; ++index) {
-    if (next != accuracies_.end() && next->first == index) ++next;
-    const Accuracy& accuracy = *std::prev(next);
-    const Point& point = points_[index];
-    readings.push_back({point.time, accuracy.time_error_ns, point.plant_ms, point.value,
-                        accuracy.value_error, accuracy.quality});
+  const auto add = [&](std::span<const Reading> candidates) {
+    const std::span<const Reading> found = within(candidates, from, to);
+    readings.insert(readings.end(), found.begin(), found.end());
+  };
+  for (auto block = std::ranges::lower_bound(blocks_, from, {}, &Block::last);
+       block != blocks_.end() && block->first <= to; ++block) {
+    add(decode_block(block->bytes));
   }
+  add(latest_);
   return readings;
 }
 
+std::vector<Reading> Tail::read_all() const {
+  using Limits = std::numeric_limits<std::int64_t>;
+  return read({Limits::min()}, {Limits::max()});
+}
+
 void Tail::append(const Reading& reading) {
-  // The bits are compared, because a digest distinguishes 0.0 from -0.0.
-  const auto bits = [](double value) { return std::bit_cast<std::uint64_t>(value); };
-  const bool is_shared = !accuracies_.empty() && accuracies_.back().quality == reading.quality &&
-                         accuracies_.back().time_error_ns == reading.time_error_ns &&
-                         bits(accuracies_.back().value_error) == bits(reading.value_error);
-  if (!is_shared) {
-    append_sparingly(accuracies_, {reading.time_error_ns, reading.value_error,
-                                   static_cast<std::uint32_t>(size()), reading.quality});
-  }
-  append_sparingly(points_, {reading.time, reading.plant_ms, reading.value});
+  latest_.push_back(reading);
+  ++size_;
+  compress_latest_if_full();
 }
 
 void Tail::merge(std::span<const Reading> readings) {
-  if (readings.empty()) return;
-  const std::size_t kept = count_before(readings.front().time);
-  std::vector<Reading> merged;
-  merged.reserve(size() - kept + readings.size());
-  std::ranges::merge(expand(kept, size()), readings, std::back_inserter(merged), {}, &Reading::time,
-                     &Reading::time);
-  points_.resize(kept);
-  while (!accuracies_.empty() && accuracies_.back().first >= kept) accuracies_.pop_back();
-  for (const Reading& reading : merged) append(reading);
+  size_ += readings.size();
+  std::vector<Block> blocks;
+  blocks.reserve(blocks_.size());
+  for (Block& block : blocks_) {
+    if (readings.empty() || block.last < readings.front().time) {
+      blocks.push_back(std::move(block));
+      continue;
+    }
+    const std::span<const Reading> inserted = within(readings, readings.front().time, block.last);
+    compress(merged_by_time(decode_block(block.bytes), inserted), blocks);
+    readings = readings.subspan(inserted.size());
+  }
+  blocks_ = std::move(blocks);
+  latest_ = merged_by_time(latest_, readings);
+  compress_latest_if_full();
+}
+
+void Tail::compress(std::span<const Reading> readings, std::vector<Block>& blocks) {
+  for (std::size_t left = readings.size() / kMinBlockReadings; left > 0; --left) {
+    const std::span<const Reading> part = readings.first(readings.size() / left);
+    blocks.push_back({part.front().time, part.back().time, codec::encode_chunk(part)});
+    blocks.back().bytes.shrink_to_fit();
+    readings = readings.subspan(part.size());
+  }
+}
+
+void Tail::compress_latest_if_full() {
+  if (latest_.size() < kMinBlockReadings) return;
+  compress(latest_, blocks_);
+  latest_ = std::vector<Reading>();
 }
 
 }  // namespace cohort::sensors

@@ -1,4 +1,4 @@
-// Goal: memory is given back once after a time of traffic, never while it lasts, and never by a
+// Goal: memory is given back once after a time of traffic, seldom while it lasts, and never by a
 // plant that only has heartbeats. Method: turns at given times; the last test asks the kernel.
 #include <sys/resource.h>
 
@@ -82,6 +82,13 @@ class TstHeapTrim : public QObject {
   Q_OBJECT
 
  private slots:
+  void steadyTraffic_trimsTwiceAMinute() {
+    int trims = 0;
+    HeapTrim heap([&trims] { ++trims; });
+    Turns(heap).pass(5000, 125);
+    QCOMPARE(trims, 4);
+  }
+
   void traffic_thatEnds_trimsOnce() {
     int trims = 0;
     HeapTrim heap([&trims] { ++trims; });

@@ -5,6 +5,8 @@
 #include <QtTest>
 #include <algorithm>
 #include <cmath>
+#include <map>
+#include <ranges>
 
 #include "platform/base/rng.h"
 
@@ -49,11 +51,37 @@ class TstTail : public QObject {
     QVERIFY(tail.read({200}, {100}).empty());
   }
 
+  void mergesOfAnySizeAndPlace_keepEveryReading() {
+    Rng rng(2);
+    Tail tail;
+    std::map<std::int64_t, Reading> by_time;
+    for (int round = 0; round < 60; ++round) {
+      const auto first = static_cast<std::int64_t>(rng.unit() * 20'000);
+      const double density = rng.unit();
+      std::vector<Reading> added;
+      for (std::int64_t time = first; time < first + (1 << (round % 14)); ++time) {
+        if (by_time.contains(time) || rng.unit() > density) continue;
+        added.push_back(by_time[time] = random_reading(rng, time));
+      }
+      tail.merge(added);
+      QCOMPARE(tail.size(), by_time.size());
+      QVERIFY(std::ranges::equal(tail.read_all(), std::views::values(by_time)));
+    }
+    for (std::int64_t time = 0; time < 30'000; time += 7) {
+      QCOMPARE(tail.overlaps({time}, {time}), by_time.contains(time));
+      QCOMPARE(tail.ends_before({time}), by_time.rbegin()->first < time);
+    }
+  }
+
   void negativeZero_keepsItsSign() {
     Tail tail;
-    tail.append({.time = {1}, .value_error = 0.0});
-    tail.append({.time = {2}, .value_error = -0.0});
-    QVERIFY(std::signbit(tail.read_all().back().value_error));
+    for (std::int64_t time = 0; time < 200; ++time) {
+      const double zero = time == 5 ? -0.0 : 0.0;
+      tail.append({.time = {time}, .value = zero, .value_error = zero});
+    }
+    const std::vector<Reading> all = tail.read_all();
+    QVERIFY(std::signbit(all[5].value) && std::signbit(all[5].value_error));
+    QVERIFY(!std::signbit(all[4].value) && !std::signbit(all[6].value_error));
   }
 };
 
