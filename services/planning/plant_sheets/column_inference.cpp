@@ -71,15 +71,16 @@ void add_measurement_rules(WordRules& rules) {
 WordRules make_route_rules() {
   using enum Column;
   using enum Content;
-  WordRules rules{{kMaxWaitAfter, kWaitWords, kAny, "min minimum", "next after"},
-                  {kMaxWaitBefore, kWaitWords, kAny, {}, "max maximum limit"},
-                  {kTime, "time duration minutes hours hrs ct tat runtime", kAny,
-                   "wait waiting queue q delay limit max start end out date stamp hold actual"},
-                  {kTool, kToolWords, kAny, kNotTools},
-                  {kTime, "long", kAny, {}, "how"},
-                  {kRecipe, "recipe program programme ppid", kAny,
-                   "parameters details conditions settings notes"},
-                  kOpRule};
+  WordRules rules{
+      {kMaxWaitAfter, kWaitWords, kAny, "min minimum", "next after"},
+      {kMaxWaitBefore, kWaitWords, kAny, {}, "max maximum limit"},
+      {kTime, "time duration minutes hours hrs ct tat runtime", kAny,
+       "wait waiting queue q delay limit max start end out date stamp hold actual setup"},
+      {kTool, kToolWords, kAny, kNotTools},
+      {kTime, "long", kAny, {}, "how"},
+      {kRecipe, "recipe program programme ppid", kAny,
+       "parameters details conditions settings notes"},
+      kOpRule};
   add_measurement_rules(rules);
   rules.insert(
       rules.end(),

@@ -295,12 +295,7 @@ void FlowSheet::report_unknown_column(std::size_t index, table::ColumnUsage& usa
   if (!can_show) return usage.warn(index, advice);
   unknown_columns_.push_back(index);
   usage.use(index, "shown to the operator");
-  if (has_limits) {
-    log_->warn(
-        fmt::format("{}: column '{}' has ranges or limits, which are not checked; if they apply to "
-                    "a measurement, {}",
-                    place, heading, advice));
-  } else if (heading.empty()) {
+  if (heading.empty()) {
     log_->warn(place + ": the column is only shown to the operator; give it a heading");
   }
 }
@@ -327,6 +322,40 @@ void FlowSheet::report_shown_columns() const {
       is_one ? "is" : "are", is_one ? "it is" : "they are", option));
 }
 
+void FlowSheet::report_unchecked_limits() const {
+  using enum Column;
+  std::map<std::size_t, Column> texts;
+  for (const Column column : {kOp, kModule, kTool, kRecipe, kTitle, kInstructions, kMaterial}) {
+    for (const std::size_t index : indexes(column)) texts.emplace(index, column);
+  }
+  for (const std::size_t index : unknown_columns_) texts.emplace(index, kInstructions);
+  for (const auto& [index, column] : texts) {
+    const table::Row* first = nullptr;
+    std::vector<std::string> others;
+    for (const table::Row& row : rows_) {
+      const std::string_view text = row.text(index);
+      if (!mentions_limit(text) && (is_used(index) || !looks_like_limits(text))) continue;
+      if (first != nullptr) others.push_back(std::to_string(row.line));
+      if (first == nullptr) first = &row;
+    }
+    if (first == nullptr) continue;
+    std::string message =
+        describe_unchecked_limit(table_.location(first->line, index), first->text(index), others);
+    if (const std::string heading = option_heading(index);
+        column == kInstructions && !heading.empty()) {
+      message += fmt::format(
+          ". To check the whole column, add --column 'routes.Spec={0}'; to only show it, add "
+          "--column 'routes.Instructions={0}'",
+          heading);
+    }
+    if (is_mapped(kInstructions, index) || settings_->is_release4_plant) {
+      log_->note(std::move(message));
+    } else {
+      log_->warn(std::move(message));
+    }
+  }
+}
+
 /// Full rows above the header suggest that a row of data was taken for the header.
 void FlowSheet::report_rows_above_header() const {
   static constexpr std::ptrdiff_t kMinCells = 3;
@@ -337,8 +366,8 @@ void FlowSheet::report_rows_above_header() const {
   if (count == 0) return;
   std::string text = fmt::format(
       "{0}:{1}: this row is read as the header, so the full rows above it ({2}) are not used; if "
-      "the header is above, name its "
-      "columns, as in --column '{3}=HEADING', and otherwise delete those rows",
+      "the header is above, add --column '{3}=HEADING' (or --default {3}=NAME if it has no such "
+      "column), and otherwise delete those rows",
       name(), header().line, count,
       option_name(kind_ == SheetKind::kMeasurements ? Column::kParameter : Column::kTool));
   if (count > 1 && !inferred_.empty() && !settings_->is_release4_plant)
@@ -640,6 +669,16 @@ void FlowSheet::offer_other_meaning(Column column) const {
       "{0}: to {1} column '{2}' instead of reading it as {3}, add --column '{4}.{5}={2}'",
       location(header(), column), can_show ? "only show" : "skip", option_heading(index),
       name_of(column), name_of(kind_), can_show ? "Instructions" : "Unused"));
+}
+
+std::string describe_unchecked_limit(std::string_view location, std::string_view cell,
+                                     const std::vector<std::string>& other_rows) {
+  const std::string others =
+      fmt::format(" (also in row{} {})", other_rows.size() > 1 ? "s" : "", format_some(other_rows));
+  return fmt::format(
+      "{}: '{}' looks like a limit, but is not checked{}; write a limit to check in a column Spec, "
+      "like '< 5 nm', '90 to 110 nm' or '100 +/- 10 nm'",
+      location, table::excerpt(cell), other_rows.empty() ? "" : others);
 }
 
 bool is_blank_cell(std::string_view text) {

@@ -85,6 +85,8 @@ class FlowSheet {
   void error(const table::Row& row, Column column, std::string_view text) const;
   /// Names the option that helps if the column's heading has been misunderstood.
   void offer_other_meaning(Column column) const;
+  /// Warns once for each column of a route sheet whose text mentions limits that nothing checks.
+  void report_unchecked_limits() const;
 
  private:
   void read_rows(std::int64_t subheading_line);
@@ -109,6 +111,10 @@ class FlowSheet {
   std::vector<std::size_t> unknown_columns_;
   std::map<std::pair<Column, std::string>, std::string> romanized_;  ///< Names by spelling key.
 };
+
+/// Returns the warning for a cell whose limit is only text. `other_rows` have such cells too.
+std::string describe_unchecked_limit(std::string_view location, std::string_view cell,
+                                     const std::vector<std::string>& other_rows = {});
 
 /// Unlike table::is_missing_value(), accepts words such as "open" that can be names.
 bool is_blank_cell(std::string_view text);

@@ -132,10 +132,8 @@ void add_quantity(const FlowSheet& sheet, const table::Row& row, std::string_vie
   const bool has_limits = part.has_numbers() ||
                           has_limit_cell(sheet, row, {kLsl, kUsl, kTolerance}) ||
                           (column != kTarget && has_limit_cell(sheet, row, {kTarget}));
-  if (!has_limits && part.name.empty() && looks_like_limits(name)) {
-    sheet.log().warn_row(sheet.name(), row.line,
-                         "the name of the measurement has limits, which are not checked; move them "
-                         "to a column Spec");
+  if (!has_limits && part.name.empty() && (looks_like_limits(name) || mentions_limit(name))) {
+    sheet.log().warn(describe_unchecked_limit(sheet.location(row, kParameter), name));
   }
   const bool is_visual =
       !asks_only_for_value(part.name) && (!part.name.empty() || compact(name).contains("visual"));

@@ -8,7 +8,6 @@
 #include "services/planning/plant_sheets/column_inference.h"
 #include "services/planning/plant_sheets/measurement_reader.h"
 #include "services/planning/plant_sheets/romanize.h"
-#include "services/planning/plant_sheets/spec_text.h"
 #include "services/planning/plant_sheets/spec_words.h"
 #include "stations/model/limits.h"
 
@@ -91,6 +90,7 @@ class RouteReader {
     }
     if (route_ == kNoRoute)
       log_.error(sheet_.name() + ": there are no operations below the header");
+    sheet_.report_unchecked_limits();
   }
 
  private:
@@ -456,12 +456,6 @@ class RouteReader {
       // A cell such as "950" means nothing without its heading.
       const std::string heading = single_line(sheet_.header().text(index));
       const bool is_prose = heading.empty() || is_prose_heading(heading);
-      if (!heading.empty() && !table::is_digit(text.back()) && looks_like_limits(text)) {
-        log_.note_row(sheet_.name(), row.line,
-                      fmt::format("the ranges or limits in '{0}' are shown, but not checked; to "
-                                  "check them, add --column 'routes.Spec={0}'",
-                                  table::excerpt(heading)));
-      }
       const std::string unit = sheet_.unit_below_heading(index);
       add_line(is_prose ? text : fmt::format("{}: {}", heading, with_unit(text, unit)),
                instructions);

@@ -139,16 +139,26 @@ table::Row merge_headings(table::Row header, const table::Row& below) {
   return header;
 }
 
+bool has_number_cell(const table::Row& row) {
+  return std::ranges::any_of(row.cells, [](const table::InputCell& cell) {
+    return std::ranges::any_of(cell.text, table::is_digit) &&
+           cell.text.find_first_not_of("0123456789.,") == std::string::npos;
+  });
+}
+
+/// Returns true if the header has a number and lies below an equally full row, as data would.
+bool is_header_like_data(const table::TableLayout& layout) {
+  return has_number_cell(layout.header) && !layout.title_rows.empty() &&
+         layout.title_rows.back().filled_cells() >= layout.header.filled_cells();
+}
+
 /// Opens a source whose header has at least `min_columns` known headings.
 Result<OpenedSheet> open_as(const SheetSource& source, SheetKind kind, std::size_t min_columns,
                             bool needs_required, const Settings& settings) {
   const auto is_header = [&](const table::Row& row, const table::Row& below) {
     const ColumnChoice choice = match_columns(merge_headings(row, below), {}, kind, settings);
     // Single words of a data row can look like headings, but its numbers cannot.
-    const bool has_number = std::ranges::any_of(row.cells, [](const table::InputCell& cell) {
-      return std::ranges::any_of(cell.text, table::is_digit) &&
-             cell.text.find_first_not_of("0123456789.,") == std::string::npos;
-    });
+    const bool has_number = has_number_cell(row);
     if (min_columns == 0 && (has_number || (choice.columns.empty() && row.filled_cells() < 2)))
       return false;
     const bool ignores_inferred = has_number || min_columns == 1;
@@ -254,6 +264,7 @@ std::optional<OpenedSheet> open_by_headings(const SheetSource& source, const Set
     auto opened = open_as(source, kind, 4, true, settings);
     if (!opened) opened = open_as(source, kind, 2, true, settings);
     if (!opened || (best && best->choice.columns.size() >= opened->choice.columns.size())) continue;
+    if (is_header_like_data(opened->input.layout())) continue;
     if (kind == kRoutes && best && best->kind == kMeasurements && is_control_plan(*opened))
       continue;
     // A list of masks or chemicals can name tools too, but has no operations.

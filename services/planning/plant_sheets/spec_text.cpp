@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "services/planning/plant_sheets/flow_sheet.h"
+#include "services/planning/plant_sheets/markup.h"
 #include "services/planning/plant_sheets/spec_words.h"
 
 namespace cohort::services::sheets {
@@ -514,9 +515,15 @@ bool is_condition(const SpecPart& part) {
   return !words.empty() && table::is_one_of(words.back(), {"at", "for", "under", "with", "per"});
 }
 
-}  // namespace
+/// Returns a sign such as "much less than", which states no exact limit, or an empty string.
+std::string_view find_inexact_sign(std::string_view text) {
+  for (const std::string_view sign : {"≲", "≳", "≪", "≫", "≮", "≯", "≰", "≱", "∓"}) {
+    if (text.contains(sign)) return sign;
+  }
+  return {};
+}
 
-Result<std::vector<SpecPart>> parse_spec(std::string_view cell, std::string_view row_words) {
+Result<std::vector<SpecPart>> parse_lines(std::string_view cell, std::string_view row_words) {
   std::vector<SpecPart> parts;
   for (const std::string& line : split_cell(cell, {";", "\uff1b", "\n"})) {
     auto items = parse_line(line, row_words);
@@ -526,13 +533,24 @@ Result<std::vector<SpecPart>> parse_spec(std::string_view cell, std::string_view
   return check_wrapped_lines(std::move(parts));
 }
 
+}  // namespace
+
+Result<std::vector<SpecPart>> parse_spec(std::string_view cell, std::string_view row_words) {
+  const std::string text = decode_markup(cell);
+  for (const std::string_view unread : {find_markup(text), find_inexact_sign(text)}) {
+    if (unread.empty() || !has_digit(text) || forbids_defect(text)) continue;
+    return spec_error(fmt::format("'{}' is not understood", table::excerpt(unread)));
+  }
+  return parse_lines(text, row_words);
+}
+
 Result<std::vector<SpecPart>> parse_release4_spec(std::string_view cell) {
   std::vector<SpecPart> parts;
-  for (const std::string& line : split_cell(cell, {";", "\n"})) {
+  for (const std::string& line : split_cell(decode_markup(cell), {";", "\n"})) {
     const SpecPart first = find_limits(normalize_signs(line.substr(0, kMaxSpecLineBytes)));
     const bool forbids = std::ranges::any_of(
         words_of(line), [](const std::string& word) { return word == "no" || word == "free"; });
-    auto items = parse_spec(line, /*row_words=*/line);
+    auto items = parse_lines(line, /*row_words=*/line);
     if (!first.has_numbers() || is_condition(first) || (!items && forbids)) {
       items = std::vector{SpecPart{line}};
     }
@@ -543,7 +561,7 @@ Result<std::vector<SpecPart>> parse_release4_spec(std::string_view cell) {
 }
 
 std::optional<SpecNumber> parse_spec_number(std::string_view cell) {
-  const std::string text = normalize_signs(cell);
+  const std::string text = normalize_signs(decode_markup(cell));
   LimitScanner scanner(text);
   std::optional<SpecNumber> number;
   if (!scanner.read(number) || !scanner.rest().empty() || !number) return std::nullopt;
@@ -561,6 +579,27 @@ bool looks_like_limits(std::string_view cell) {
     const bool is_date = part.condition.starts_with('-');
     return part.has_limits() && !is_condition(part) && !is_date && !forbids_defect(text);
   });
+}
+
+bool mentions_limit(std::string_view cell) {
+  // Exports of web pages can escape twice, as in "&amp;lt;".
+  for (const std::string& line : split_cell(decode_markup(decode_markup(cell)), {";", "\n"})) {
+    std::string rest = normalize_signs(line.substr(0, kMaxSpecLineBytes));
+    if (!has_digit(rest) || forbids_defect(rest)) continue;
+    if (!find_inexact_sign(rest).empty()) return true;
+    std::ranges::replace(rest, '(', ' ');
+    while (!rest.empty()) {
+      const SpecPart part = find_limits(rest);
+      if (part.low && part.high) {
+        const std::string& unit = part.high->unit;
+        if (!is_condition(part) && is_physical_unit(unit) && !minutes_per_unit(unit)) return true;
+      } else if (part.has_limits() && !part.name.ends_with('-')) {  // "->" is an arrow.
+        return true;
+      }
+      rest = part.condition;
+    }
+  }
+  return false;
 }
 
 bool has_setting(std::string_view cell) {

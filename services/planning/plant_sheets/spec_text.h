@@ -49,6 +49,9 @@ std::optional<SpecNumber> parse_spec_number(std::string_view cell);
 /// Returns true if the cell has a tolerance, a range or a bound, whether or not the words around it
 /// are understood.
 bool looks_like_limits(std::string_view cell);
+/// Returns true if any part of a text, even in LaTeX or HTML, has a bound, a tolerance, or a range
+/// with a unit. Ranges of times, and conditions such as "at 90-95 C", do not count.
+bool mentions_limit(std::string_view cell);
 /// Returns true if the text has a number with a unit, other than a condition such as "at 5 V".
 bool has_setting(std::string_view cell);
 /// Returns true for a text such as "pass/fail" or "OK".

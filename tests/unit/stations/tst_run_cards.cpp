@@ -134,7 +134,7 @@ class RunCardsTest : public QObject {
     VERIFY_CONVERTED(shown);
     QCOMPARE(shown.spec(1).instructions, "Folge: OP10\nWas: Clean\nDauer: 5 min");
     QVERIFY(shown.spec(2).measures.empty());
-    VERIFY_MENTIONS(shown.warnings, "column 'Soll' has ranges or limits, which are not checked");
+    VERIFY_MENTIONS(shown.warnings, "routes.csv:3:F: 'Tox 90-110 nm' looks like a limit");
     VERIFY_MENTIONS(shown.warnings, "--column 'routes.Instructions=Folge,Instructions=Was,");
     const SheetOutcome line = convert_files(
         files,
@@ -283,7 +283,30 @@ class RunCardsTest : public QObject {
         "routes.csv:3: this row is read as the header");
     VERIFY_MENTIONS(
         convert_files({{"routes.csv", "Op,Tool,Parameter,Max\n1,A,Leak < 5,\n"}}).warnings,
-        "limits, which are not checked");
+        "routes.csv:2:C: 'Leak < 5' looks like a limit");
+  }
+
+  void sheet_without_a_tool_column_names_the_default() {
+    const SheetFiles files{{"routes.csv",
+                            "Step,Description,Settings\nReceive,Take the lot,200 mm\n"
+                            "Measure particles,Particle scan,Laser scatter tool\nDry,Spin,N2\n"}};
+    VERIFY_MENTIONS(convert_files(files).errors, "--default routes.Tool=NAME");
+    QCOMPARE(convert_files(files, {.defaults = {"routes.Tool=Fab"}}).route().steps.size(), 3U);
+  }
+
+  void other_sheet_is_no_route_because_of_words_in_its_rows() {
+    const SheetOutcome line = convert_files(
+        {{"routes.csv", "Op,Tool\n1,A\n"},
+         {"pm.csv",
+          "Event,Applies to,Every,Units\nClean,toolgroup,30,day\nSwap,toolgroup,9,day\n"}});
+    VERIFY_CONVERTED(line);
+    QCOMPARE(line.model.routes.size(), 1U);
+    VERIFY_MENTIONS(line.warnings, "pm.csv: not used");
+  }
+
+  void setup_time_is_not_the_process_time() {
+    const SheetOutcome line = convert_files({{"routes.csv", "Op,Tool,Setup time\n1,A,7 min\n"}});
+    QCOMPARE(line.spec(1).instructions, "Setup time: 7 min");
   }
 
   void plant_of_release4_stays_unchanged() {

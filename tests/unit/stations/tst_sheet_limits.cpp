@@ -3,6 +3,7 @@
 
 #include <QtTest>
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <optional>
 
@@ -81,6 +82,42 @@ std::vector<Phrasing> list_phrasings() {
   };
 }
 
+/// Ways to write a sign in LaTeX, HTML and Unicode. The inexact ones must not be read as limits.
+struct Sign {
+  const char* plain;
+  const char* spellings;  ///< Separated by " | ".
+  const char* inexact;
+};
+
+constexpr std::array<Sign, 3> kSigns{
+    {{"<",
+      R"($<$ | $\leq$ | \le  | \leqslant  | \textless{} | &lt; | &le; | &#8804; | &#x3C; | ⩽ | ﹤ | ＜)",
+      R"($\lesssim$ | \ll  | \ngtr  | &amp;lt; | &lesssim; | ≲ | ≪ | ≯)"},
+     {">", R"($>$ | $\geq$ | \ge  | \textgreater{} | &gt; | &ge; | &#x2265; | ⩾ | ﹥ | ≧)",
+      R"($\gtrsim$ | \gg  | \nless  | &nlt; | ≳ | ≫ | ≮)"},
+     {"±", R"($\pm$ | \pm  | \textpm{} | &plusmn; | &#177; | ＋／－)", R"($\mp$ | ∓)"}}};
+
+std::string pick_spelling(const char* spellings, Rng& random) {
+  const QStringList all = QString(spellings).split(" | ");
+  return all[static_cast<qsizetype>(random.next() % static_cast<std::size_t>(all.size()))]
+      .toStdString();
+}
+
+/// Rewrites the signs, exponents and units of a cell as a paper or web page would.
+std::string add_markup(const std::string& cell, Rng& random) {
+  QString text = QString::fromStdString(cell);
+  const auto respell = [&](const char* plain, const char* spellings) {
+    text.replace(plain, QString::fromStdString(pick_spelling(spellings, random)));
+  };
+  for (const Sign& sign : kSigns) respell(sign.plain, sign.spellings);
+  respell("x10^4", R"($\times 10^{4}$ | &times;10<sup>4</sup>)");
+  respell(" µm", R"( $\mu$m | \,\mathrm{\mu m} | &nbsp;&micro;m)");
+  respell(" nA", R"(~nA | \,\text{nA} | &#160;nA)");
+  respell(",5", "{,}5 | ,5");
+  respell("\n", "<br> | <br />");
+  return text.toStdString();
+}
+
 struct WrittenNumber {
   std::string text;
   double value;
@@ -154,7 +191,8 @@ class SheetLimitsTest : public QObject {
       return *(texts.begin() + random.next() % texts.size());
     };
     int understood = 0;
-    for (int round = 0; round < 8; ++round) {
+    int understood_with_markup = 0;
+    for (int round = 0; round < 16; ++round) {
       for (const auto& [meaning, patterns] : list_phrasings()) {
         for (const QString& each : QString(patterns).split(" | ")) {
           const std::string pattern = each.toStdString();
@@ -162,9 +200,10 @@ class SheetLimitsTest : public QObject {
           const WrittenNumber first = write_number(1 + static_cast<int>(random.next() % 40), style);
           const WrittenNumber second =
               write_number(50 + static_cast<int>(random.next() % 900), style);
-          const std::string cell = std::string(pick({"", "", "Tox ", "Leakage: "})) +
-                                   fmt::format(fmt::runtime(pattern), first.text, second.text,
-                                               pick({"", " nA", "nm", " µm", " ohm/sq", " cm-3"}));
+          const std::string plain = std::string(pick({"", "", "Tox ", "Leakage: "})) +
+                                    fmt::format(fmt::runtime(pattern), first.text, second.text,
+                                                pick({"", " nA", "nm", " µm", " ohm/sq", " cm-3"}));
+          const std::string cell = round < 8 ? plain : add_markup(plain, random);
           const SheetOutcome line = convert_spec(cell, std::string(pick({"Value", ""})));
           if (!line.is_ok) {
             VERIFY_MENTIONS(line.errors, "flow.csv:2:F: ");
@@ -181,11 +220,64 @@ class SheetLimitsTest : public QObject {
                        is_near(found[0].quantity.high, right.second),
                    qPrintable(cell.c_str() + QString(" is read as ") +
                               describe_measurements(line.spec(1))));
-          ++understood;
+          ++(cell == plain ? understood : understood_with_markup);
         }
       }
     }
     QVERIFY2(understood > 250, qPrintable(QString::number(understood)));
+    QVERIFY2(understood_with_markup > 100, qPrintable(QString::number(understood_with_markup)));
+  }
+
+  void second_limit_is_never_taken_for_a_remark() {
+    for (const Sign& sign : kSigns) {
+      const auto convert = [](const QString& spelling) {
+        return convert_spec(fmt::format("100 ± 5 nm, {} 2 um", spelling.toStdString()));
+      };
+      for (const QString& spelling : QString(sign.spellings).split(" | ")) {
+        const SheetOutcome line = convert(spelling);
+        VERIFY_CONVERTED(line);
+        QCOMPARE(describe_measurements(line.spec(1)),
+                 describe_measurements(convert(sign.plain).spec(1)));
+      }
+      for (const QString& spelling : QString(sign.inexact).split(" | ")) {
+        QVERIFY2(convert(spelling).errors.contains("flow.csv:2:F: "), qPrintable(spelling));
+      }
+    }
+  }
+
+  void limit_in_any_other_cell_is_checked_or_reported() {
+    Rng random(113);
+    for (int round = 0; round < 400; ++round) {
+      const Sign& sign = kSigns.at(random.next() % kSigns.size());
+      const std::string cell = fmt::format(
+          "{}{}{} 2{}", pick_spelling(" | Tox  | Etch for 60 s, then check the depth: ", random),
+          sign.plain == std::string_view("±") ? "30 " : "",
+          pick_spelling(round % 4 == 0 ? sign.inexact : sign.spellings, random),
+          pick_spelling(R"( |  nm |  $\mu$m)", random));
+      const std::string heading = pick_spelling(
+          "Title | Notes | Recipe | Target | Expected | Check | Measurement | Soll", random);
+      const SheetOutcome line = convert_files(
+          {{"flow.csv", fmt::format("Op,Tool,{},Minutes\n1,A,\"{}\",5\n", heading, cell)}});
+      const QString messages = line.warnings + line.errors;
+      const bool is_reported = messages.contains("flow.csv:2:C: ") && messages.contains("'< 5 n");
+      const bool is_checked = line.limits.contains(QRegularExpression("at most|at least| to "));
+      QVERIFY2(is_checked || is_reported,
+               qPrintable(QString::fromStdString(heading + ": " + cell + "\n") + messages));
+    }
+  }
+
+  void limits_that_are_only_shown_cause_one_warning_per_column() {
+    const SheetFiles files{{"flow.csv",
+                            "Op,Tool,Minutes,Notes\n1,A,5,Rinse slots 1-5 for 2-3 min\n"
+                            "2,A,5,Oxide 90-110 nm\n3,A,5,SiO<sub>2</sub> 5 nm -> 2 nm\n"
+                            "4,A,5,Bow $\\leq 5$\n5,A,5,No pits > 1 um\n6,A,5,Bake at 90-95 °C\n"}};
+    const SheetOutcome line = convert_files(files);
+    QCOMPARE(line.warnings.count('\n'), 1);
+    VERIFY_MENTIONS(line.warnings, "flow.csv:3:D: 'Oxide 90-110 nm' looks like a limit");
+    VERIFY_MENTIONS(line.warnings, "(also in row 5)");
+    VERIFY_MENTIONS(line.warnings, "--column 'routes.Instructions=Notes'");
+    QCOMPARE(convert_files(files, {.columns = {"routes.Instructions=Notes"}}).warnings, QString());
+    QCOMPARE(convert_files(files, {}, without_edition(line.text)).warnings, QString());
   }
 
   void reads_without_a_warning_data() {
@@ -196,6 +288,11 @@ class SheetLimitsTest : public QObject {
              {"300 nm min", "300 inf nm;"},
              {"< 10¹⁰ cm⁻²", "-inf 1e+10 cm⁻²;"},
              {"１００±５ nm", "95 105 nm;"},
+             {R"($\leq 5$ nm)", "-inf 5 nm;"},
+             {R"($30 \pm 2\,\%$)", "29.4 30.6 ;"},
+             {R"($< 10^{-3}\ \Omega$)", "-inf 0.001 Ω;"},
+             {R"(90-110 $^\circ$C)", "90 110 °C;"},
+             {"30 &plusmn; 2; n &gt; 1.4", "28 32 ;1.4 inf ;"},
              {"> 90 and < 110", "90 110 ;"},
              {"15-18.2 MΩ cm", "15 18.2 MΩ cm;"},
              {"Sheet resistance < 50 ohm/sq", "-inf 50 ohm/sq;"},
@@ -266,6 +363,7 @@ class SheetLimitsTest : public QObject {
                                       {"5 min", "-inf inf min;"},
                                       {"Runout < 5 um (dial)", "-inf 5 um;"},
                                       {"Holds for 30 s", "pass/fail;"},
+                                      {R"(9 ± 1 nm (qa\tox))", "8 10 nm;"},
                                       {"1 to 2 nm; see WI-12", "1 2 nm;pass/fail;"}}) {
       QVERIFY2(!convert_spec(cell).is_ok, cell);
       const SheetOutcome line = convert_spec(cell, "Value", {}, old);
