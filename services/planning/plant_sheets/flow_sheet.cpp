@@ -343,10 +343,10 @@ void FlowSheet::report_unchecked_limits() const {
         describe_unchecked_limit(table_.location(first->line, index), first->text(index), others);
     if (const std::string heading = option_heading(index);
         column == kInstructions && !heading.empty()) {
-      message += fmt::format(
-          ". To check the whole column, add --column 'routes.Spec={0}'; to only show it, add "
-          "--column 'routes.Instructions={0}'",
-          heading);
+      message +=
+          fmt::format(". To only show the column, add --column 'routes.Instructions={}'", heading);
+      if (!has(kSpec))
+        message += fmt::format("; to check it, add --column 'routes.Spec={}'", heading);
     }
     if (is_mapped(kInstructions, index) || settings_->is_release4_plant) {
       log_->note(std::move(message));
@@ -659,7 +659,7 @@ void FlowSheet::offer_other_meaning(Column column) const {
   const bool is_optional =
       kind_ == SheetKind::kRoutes && column != Column::kTool && column != Column::kInstructions;
   if (is_mapped(column, index) || (!is_optional && !inferred_.contains(index))) return;
-  if (column == Column::kTolerance && !has(Column::kTarget) && !has(Column::kSpec)) {
+  if (column == Column::kTolerance && !has(Column::kSpec)) {
     log_->error(fmt::format("{0}: if column '{1}' has complete limits, add --column '{2}={1}'",
                             location(header(), column), option_heading(index),
                             option_name(Column::kSpec)));

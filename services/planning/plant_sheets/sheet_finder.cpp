@@ -233,13 +233,29 @@ void explain_missing_header(const SheetSource& source, SheetKind kind, const Set
   }
 }
 
+/// Returns true if the headings that --column names are in a full row above the header.
+bool is_below_named_header(const OpenedSheet& sheet, const Settings& settings) {
+  const auto is_named = [&](const table::Row& row) {
+    return std::ranges::any_of(settings.columns, [&](const Setting& setting) {
+      return setting.kind == sheet.kind && std::ranges::any_of(row.cells, [&](const auto& cell) {
+               return names_heading(setting, cell.text);
+             });
+    });
+  };
+  const table::TableLayout& layout = sheet.input.layout();
+  return !is_named(layout.header) &&
+         std::ranges::any_of(layout.title_rows, [&](const table::Row& row) {
+           return row.filled_cells() >= layout.header.filled_cells() && is_named(row);
+         });
+}
+
 std::optional<OpenedSheet> open_known(const SheetSource& source, SheetKind kind,
                                       const Settings& settings, ConversionLog& log) {
   // A title row can contain known words too, so prefer a row with many.
   for (const std::size_t min_columns : {4U, 3U, 2U, 1U, 0U}) {
     auto opened = open_as(source, kind, min_columns, true, settings);
-    if (opened) return std::move(*opened);
-    if (opened.error().code == Errc::kRefused) continue;
+    if (opened && !is_below_named_header(*opened, settings)) return std::move(*opened);
+    if (opened || opened.error().code == Errc::kRefused) continue;
     log.error(opened.error().text);
     return std::nullopt;
   }

@@ -192,9 +192,13 @@ class RunCardsTest : public QObject {
     QCOMPARE(line.spec(2).instructions, "");
   }
 
-  void tolerance_without_a_target_offers_the_spec_column() {
+  void tolerance_with_complete_limits_offers_the_spec_column() {
     VERIFY_MENTIONS(convert_files({{"routes.csv", "Op,Tool,Tolerance\n1,A,Bow < 5 um\n"}}).errors,
                     "--column 'routes.Spec=Tolerance'");
+    VERIFY_MENTIONS(
+        convert_files({{"routes.csv", "Op,Tool,Parameter,Target,Tolerance\n1,A,Angle,87,85-90\n"}})
+            .errors,
+        "--column 'routes.Spec=Tolerance'");
   }
 
   void remark_in_a_title_is_no_unit() {
@@ -292,6 +296,16 @@ class RunCardsTest : public QObject {
                             "Measure particles,Particle scan,Laser scatter tool\nDry,Spin,N2\n"}};
     VERIFY_MENTIONS(convert_files(files).errors, "--default routes.Tool=NAME");
     QCOMPARE(convert_files(files, {.defaults = {"routes.Tool=Fab"}}).route().steps.size(), 3U);
+  }
+
+  void named_heading_selects_the_header() {
+    const SheetOutcome line =
+        convert_files({{"routes.csv",
+                        "Was,Wie,Womit\nReceive,Take the lot,Box\nClean,Dip,HF\n"
+                        "Measure epi,Thickness,Laser tool\nDry,Spin,N2\n"}},
+                      {.columns = {"routes.Title=Was"}, .defaults = {"routes.Tool=Fab"}});
+    VERIFY_CONVERTED(line);
+    QCOMPARE(line.route().steps.size(), 4U);
   }
 
   void other_sheet_is_no_route_because_of_words_in_its_rows() {

@@ -276,6 +276,10 @@ class SheetLimitsTest : public QObject {
     VERIFY_MENTIONS(line.warnings, "flow.csv:3:D: 'Oxide 90-110 nm' looks like a limit");
     VERIFY_MENTIONS(line.warnings, "(also in row 5)");
     VERIFY_MENTIONS(line.warnings, "--column 'routes.Instructions=Notes'");
+    VERIFY_MENTIONS(line.warnings, "--column 'routes.Spec=Notes'");
+    // That option would replace the sheet's own Spec column.
+    QVERIFY(!convert_files({{"flow.csv", "Op,Tool,Spec,Notes\n1,A,< 1,Bow < 5 um\n"}})
+                 .warnings.contains("routes.Spec="));
     QCOMPARE(convert_files(files, {.columns = {"routes.Instructions=Notes"}}).warnings, QString());
     QCOMPARE(convert_files(files, {}, without_edition(line.text)).warnings, QString());
   }
