@@ -587,7 +587,7 @@ bool mentions_limit(std::string_view cell) {
     std::string rest = normalize_signs(line.substr(0, kMaxSpecLineBytes));
     if (!has_digit(rest) || forbids_defect(rest)) continue;
     if (!find_inexact_sign(rest).empty()) return true;
-    std::ranges::replace(rest, '(', ' ');
+    for (const char opening : {'(', '[', '*'}) std::ranges::replace(rest, opening, ' ');
     while (!rest.empty()) {
       const SpecPart part = find_limits(rest);
       if (part.low && part.high) {

@@ -270,11 +270,12 @@ class SheetLimitsTest : public QObject {
     const SheetFiles files{{"flow.csv",
                             "Op,Tool,Minutes,Notes\n1,A,5,Rinse slots 1-5 for 2-3 min\n"
                             "2,A,5,Oxide 90-110 nm\n3,A,5,SiO<sub>2</sub> 5 nm -> 2 nm\n"
-                            "4,A,5,Bow $\\leq 5$\n5,A,5,No pits > 1 um\n6,A,5,Bake at 90-95 °C\n"}};
+                            "4,A,5,Bow $\\leq 5$\n5,A,5,No pits > 1 um\n6,A,5,Bake at 90-95 °C\n"
+                            "7,A,5,**2-3 um**\n"}};
     const SheetOutcome line = convert_files(files);
     QCOMPARE(line.warnings.count('\n'), 1);
     VERIFY_MENTIONS(line.warnings, "flow.csv:3:D: 'Oxide 90-110 nm' looks like a limit");
-    VERIFY_MENTIONS(line.warnings, "(also in row 5)");
+    VERIFY_MENTIONS(line.warnings, "(also in rows 5, 8)");
     VERIFY_MENTIONS(line.warnings, "--column 'routes.Instructions=Notes'");
     VERIFY_MENTIONS(line.warnings, "--column 'routes.Spec=Notes'");
     // That option would replace the sheet's own Spec column.
