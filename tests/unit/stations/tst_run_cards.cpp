@@ -134,7 +134,7 @@ class RunCardsTest : public QObject {
     VERIFY_CONVERTED(shown);
     QCOMPARE(shown.spec(1).instructions, "Folge: OP10\nWas: Clean\nDauer: 5 min");
     QVERIFY(shown.spec(2).measures.empty());
-    VERIFY_MENTIONS(shown.warnings, "column 'Soll' has ranges or limits, which are not checked");
+    VERIFY_MENTIONS(shown.warnings, "routes.csv:3:F: 'Tox 90-110 nm' looks like a limit");
     VERIFY_MENTIONS(shown.warnings, "--column 'routes.Instructions=Folge,Instructions=Was,");
     const SheetOutcome line = convert_files(
         files,
@@ -192,9 +192,13 @@ class RunCardsTest : public QObject {
     QCOMPARE(line.spec(2).instructions, "");
   }
 
-  void tolerance_without_a_target_offers_the_spec_column() {
+  void tolerance_with_complete_limits_offers_the_spec_column() {
     VERIFY_MENTIONS(convert_files({{"routes.csv", "Op,Tool,Tolerance\n1,A,Bow < 5 um\n"}}).errors,
                     "--column 'routes.Spec=Tolerance'");
+    VERIFY_MENTIONS(
+        convert_files({{"routes.csv", "Op,Tool,Parameter,Target,Tolerance\n1,A,Angle,87,85-90\n"}})
+            .errors,
+        "--column 'routes.Spec=Tolerance'");
   }
 
   void remark_in_a_title_is_no_unit() {
@@ -283,7 +287,40 @@ class RunCardsTest : public QObject {
         "routes.csv:3: this row is read as the header");
     VERIFY_MENTIONS(
         convert_files({{"routes.csv", "Op,Tool,Parameter,Max\n1,A,Leak < 5,\n"}}).warnings,
-        "limits, which are not checked");
+        "routes.csv:2:C: 'Leak < 5' looks like a limit");
+  }
+
+  void sheet_without_a_tool_column_names_the_default() {
+    const SheetFiles files{{"routes.csv",
+                            "Step,Description,Settings\nReceive,Take the lot,200 mm\n"
+                            "Measure particles,Particle scan,Laser scatter tool\nDry,Spin,N2\n"}};
+    VERIFY_MENTIONS(convert_files(files).errors, "--default routes.Tool=NAME");
+    QCOMPARE(convert_files(files, {.defaults = {"routes.Tool=Fab"}}).route().steps.size(), 3U);
+  }
+
+  void named_heading_selects_the_header() {
+    const SheetOutcome line =
+        convert_files({{"routes.csv",
+                        "Was,Wie,Womit\nReceive,Take the lot,Box\nClean,Dip,HF\n"
+                        "Measure epi,Thickness,Laser tool\nDry,Spin,N2\n"}},
+                      {.columns = {"routes.Title=Was"}, .defaults = {"routes.Tool=Fab"}});
+    VERIFY_CONVERTED(line);
+    QCOMPARE(line.route().steps.size(), 4U);
+  }
+
+  void other_sheet_is_no_route_because_of_words_in_its_rows() {
+    const SheetOutcome line = convert_files(
+        {{"routes.csv", "Op,Tool\n1,A\n"},
+         {"pm.csv",
+          "Event,Applies to,Every,Units\nClean,toolgroup,30,day\nSwap,toolgroup,9,day\n"}});
+    VERIFY_CONVERTED(line);
+    QCOMPARE(line.model.routes.size(), 1U);
+    VERIFY_MENTIONS(line.warnings, "pm.csv: not used");
+  }
+
+  void setup_time_is_not_the_process_time() {
+    const SheetOutcome line = convert_files({{"routes.csv", "Op,Tool,Setup time\n1,A,7 min\n"}});
+    QCOMPARE(line.spec(1).instructions, "Setup time: 7 min");
   }
 
   void plant_of_release4_stays_unchanged() {
