@@ -10,8 +10,8 @@ usage_error() {
 # check_value OPTION TYPE VALUE: checks a value against the option's type as the help text prints it.
 check_value() {
   case $2 in
-    UINT* | INT* | FLOAT*) [[ $3 =~ ^[-+.]*[0-9] ]] || usage_error "$1: '$3' is not a number" ;;
-    TEXT:\{*) [[ $2 == *[{,]"$3"[,}]* ]] || usage_error "$1: '$3' is not one of ${2#TEXT:}" ;;
+    N | NUMBER) [[ $3 =~ ^[-+.]*[0-9] ]] || usage_error "$1: '$3' is not a number" ;;
+    *\|*) [[ "|$2|" == *"|$3|"* ]] || usage_error "$1: '$3' is not one of ${2//|/, }" ;;
   esac
 }
 
@@ -33,14 +33,14 @@ check_arguments() {
   for argument; do
     [[ $argument != -h && $argument != --help ]] || { sed "s|^Usage: cohort-demo|Usage: deploy/demo|; s|build/release|build/${COHORT_PRESET:-quick}|" "$help"; exit 0; }
   done
-  while read -r option type _; do types[$option]=${type%%=*}; done < <(grep '^  --' "$help")
+  while read -r option type; do types[$option]=$type; done < <(grep -oE '^  --[^ ]+( [^ ]+)?' "$help")
   while (($#)); do
     argument=$1 option=${1%%=*}
     shift
     [[ $option == --* && ${types[$option]+set} ]] || usage_error "unknown option '$argument'"
     type=${types[$option]}
     values[$option]=${argument#*=}
-    if [[ $type =~ ^(TEXT|U?INT|FLOAT) && $argument != *=* ]]; then
+    if [[ $type && $argument != *=* ]]; then
       (($#)) || usage_error "$option needs a value"
       values[$option]=$1
       shift

@@ -1,8 +1,14 @@
-"""Generates Bash completion from a program's --help-json or a script's --help."""
+"""Generates Bash completion from a program's --help-json or a script's --help.
+
+`cohort completion` runs this file with the program's path as its argument."""
+import json
 import re
 import shlex
+import subprocess
+import sys
 
-from manual import HelpNode
+sys.dont_write_bytecode = True
+from manual import HelpNode, visible_names  # noqa: E402
 
 #: NAME is the program, and NAMES is its name as a shell identifier. An option's value is completed from its
 #: choices if it has any; otherwise Bash falls back to file names.
@@ -45,7 +51,7 @@ def collect(path: str, command: HelpNode, words: dict[str, list[str]], values: d
     candidates = words.setdefault(path, [])
     for option in command.get("options", []):
         names = option.get("names", [])
-        candidates += names or option.get("choices", [])
+        candidates += visible_names(option) or option.get("choices", [])
         for name in names if "value" in option else []:
             values[f"{path} {name}"] = option.get("choices", [])
     for inner in command.get("commands", []):
@@ -76,3 +82,7 @@ def parse_script_help(name: str, help_text: str) -> HelpNode:
         if word.startswith("--"):
             options.append({"names": [word], **({"value": "VALUE"} if takes else {})})
     return {"name": name, "options": options, "commands": [{"name": word} for word, _ in found if not word.startswith("--")]}
+
+
+if __name__ == "__main__":
+    sys.stdout.write(generate_completion(json.loads(subprocess.check_output([sys.argv[1], "--help-json"]))))

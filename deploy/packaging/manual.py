@@ -36,8 +36,14 @@ def value_of(option: HelpNode) -> str:
     return f"\\fI{escape(name)}\\fR" + (" ..." if option.get("repeats") else "") if name else ""
 
 
+def visible_names(option: HelpNode) -> list[str]:
+    """Returns an option's short names and its standard long name. The other long names are released spellings."""
+    names = option.get("names", [])
+    return [name for name in names if not name.startswith("--")] + [name for name in names if name.startswith("--")][:1]
+
+
 def option_lines(option: HelpNode) -> list[str]:
-    names = ", ".join(bold(name) for name in option.get("names", []))
+    names = ", ".join(bold(name) for name in visible_names(option))
     choices = [choice for choice in option.get("choices", []) if choice not in option.get("about", "")]
     notes = {"One of: {}.": choices and ", ".join(option["choices"]), "Default: {}.": option.get("default"),
              "Environment: {}.": option.get("environment"), "Required.": option.get("required")}
@@ -54,10 +60,12 @@ def options_of(command: HelpNode) -> list[HelpNode]:
 
 
 def subcommands(command: HelpNode) -> list[HelpNode]:
-    """Returns each subcommand once, with its other names in "aliases"."""
-    entries = command.get("commands", [])
-    return [{**entry, "aliases": [other["name"] for other in entries if other.get("alias_of") == entry["name"]]}
-            for entry in entries if "alias_of" not in entry]
+    """Returns the subcommands without their aliases."""
+    return [entry for entry in command.get("commands", []) if "alias_of" not in entry]
+
+
+def footer_lines(command: HelpNode) -> list[str]:
+    return [".PP", escape(command["footer"].strip()).replace("\n", "\n.br\n")] if "footer" in command else []
 
 
 def synopsis(path: str, command: HelpNode) -> str:
@@ -67,8 +75,6 @@ def synopsis(path: str, command: HelpNode) -> str:
             words.append(value_of(option) if option.get("required") else f"[{value_of(option)}]")
     if "commands" in command:
         words.append("\\fICOMMAND\\fR")
-    if command.get("aliases"):
-        words.append(f"(alias: {bold(', '.join(command['aliases']))})")
     return " ".join(words)
 
 
@@ -80,7 +86,7 @@ def command_lines(path: str, command: HelpNode) -> list[str]:
         lines += [f".SS {escape(inner_path)}", synopsis(inner_path, inner), ".PP", escape(inner.get("about", "").strip())]
         for option in options_of(inner):
             lines += option_lines(option)
-        lines += command_lines(inner_path, inner)
+        lines += footer_lines(inner) + command_lines(inner_path, inner)
     return lines
 
 
@@ -99,9 +105,7 @@ def page(name: str, section: int, about: str, body: list[str]) -> Page:
 
 def command_page(path: str, command: HelpNode, commands: list[str]) -> Page:
     """Builds a command's page. `commands` holds the lines of its COMMANDS section."""
-    description = [escape(command["about"].strip()).replace("\n", "\n.br\n")]
-    if "footer" in command:
-        description += [".PP", escape(command["footer"].strip()).replace("\n", "\n.br\n")]
+    description = [escape(command["about"].strip()).replace("\n", "\n.br\n"), *footer_lines(command)]
     options = [line for option in options_of(command) for line in option_lines(option)]
     section = 1 if path.split(" ")[0] in USER_PROGRAMS else 8
     return page(path.replace(" ", "-"), section, command["about"],

@@ -32,7 +32,6 @@ PAGES = {
     "docs/guide/recalls.md": "recalls.md",
     "docs/rules/jobs.md": "jobs.md",
     "docs/formats/tables.md": "tables.md",
-    "docs/reference/commands.md": "commands.md",
     "docs/reference/causes.md": "causes.md",
     "docs/guide/command-line.md": "command-line.md",
     "docs/guide/console.md": "console.md",

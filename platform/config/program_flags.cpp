@@ -5,6 +5,7 @@
 #include <CLI/CLI.hpp>
 #include <vector>
 
+#include "platform/config/help_text.h"
 #include "platform/config/version.h"
 
 namespace cohort::config {
@@ -49,14 +50,9 @@ class Object {
   std::vector<std::string> members_;
 };
 
-/// Extracts the allowed values from a CLI11 type name such as "TEXT:{light,dark}".
-std::vector<std::string> choices_of(const std::string& type) {
-  const std::size_t begin = type.find('{');
-  const std::size_t end = type.find('}', begin);
-  if (begin == std::string::npos || end == std::string::npos) return {};
-  std::vector<std::string> choices;
-  for (const std::string& choice : CLI::detail::split(type.substr(begin + 1, end - begin - 1), ','))
-    choices.push_back(json_text(choice));
+std::vector<std::string> choices_of(const CLI::Option& option) {
+  std::vector<std::string> choices = list_choices(option);
+  for (std::string& choice : choices) choice = json_text(choice);
   return choices;
 }
 
@@ -75,7 +71,7 @@ std::string as_json(const CLI::Option& option) {
   json.add("names", names);
   if (!is_flag) json.add("value", names.empty() ? option.get_name(true) : type);
   if (!is_flag) json.add("type", type);
-  json.add("choices", choices_of(type));
+  json.add("choices", choices_of(option));
   json.add("about", option.get_description());
   json.add("required", option.get_required());
   json.add("default", option.get_default_str());
@@ -84,23 +80,13 @@ std::string as_json(const CLI::Option& option) {
   return json.text();
 }
 
-/// Collects the options of `app` and its option groups, which CLI11 stores as unnamed subcommands.
-void add_options(const CLI::App& app, std::vector<std::string>& options) {
-  for (const CLI::Option* option : app.get_options()) {
-    if (!option->get_group().empty()) options.push_back(as_json(*option));
-  }
-  for (const CLI::App* group : app.get_subcommands(nullptr)) {
-    if (group->get_name().empty()) add_options(*group, options);
-  }
-}
-
 /// Describes `app` under `name`, which is its own name or one of its aliases.
 std::string as_json(const CLI::App& app, const std::string& name) {
   std::vector<std::string> options;
-  add_options(app, options);
+  if (app.get_parent() != nullptr) options.push_back(as_json(*app.get_help_ptr()));
+  for (const CLI::Option* option : list_options(app)) options.push_back(as_json(*option));
   std::vector<std::string> commands;
-  for (const CLI::App* command : app.get_subcommands(nullptr)) {
-    if (command->get_name().empty()) continue;
+  for (const CLI::App* command : list_commands(app)) {
     commands.push_back(as_json(*command, command->get_name()));
     for (const std::string& alias : command->get_aliases()) {
       commands.push_back(as_json(*command, alias));
@@ -119,6 +105,13 @@ std::string as_json(const CLI::App& app, const std::string& name) {
 }  // namespace
 
 void add_program_flags(CLI::App& app, std::string_view program) {
+  app.formatter_fn([](const CLI::App* command, const std::string&, CLI::AppFormatMode) {
+    return format_help(*command);
+  });
+  app.failure_message([](const CLI::App* failed, const CLI::Error& error) {
+    return fmt::format("{}: {}; see: {} --help\n", failed->get_name(),
+                       describe_parse_error(*failed, error), command_path(chosen_command(*failed)));
+  });
   app.set_version_flag("--version", version_text(program));
   // CLI11 prints this exception's text and exits with 0, even if required options are missing.
   app.add_flag_callback(

@@ -115,7 +115,7 @@ void describe_other_starts(Table& table) {
        .effect = "The weekly starts of each product are added to those already planned.",
        .done = "lots planned:",
        .fields = {integer_field(
-           "lots", "--lots", "Number of lots",
+           "lots", "--count,--lots", "Number of lots",
            "plan only the first N lots (default: all weekly starts in the plant file)", 10'000)},
        .action = 29,
        .route = "start-week",
@@ -226,7 +226,7 @@ void describe_resolve(Table& table) {
                   flag_field("done", "--done", "Done", "the step was completed", Presence::kOneOf),
                   flag_field("not_done", "--not-done", "Not done",
                              "the step was not run; dispatch it again", Presence::kOneOf),
-                  advanced({"at", "--at", "Found in",
+                  advanced({"at", "--area,--at", "Found in",
                             "the lot was in transit and is now in this area", FieldType::kName,
                             Presence::kOneOf, Target::kArea}),
                   reason_field("who verified the outcome, and how"),
@@ -271,7 +271,7 @@ void describe_route_changes(Table& table) {
        .done = "change-route done: {lot}",
        .fields = {lot_field(),
                   checked_by_service(
-                      integer_field("step", "--next-step", "Next step",
+                      integer_field("step", "--step,--next-step", "Next step",
                                     "step of the current route at which the lot continues",
                                     kMaxStep + 1, Presence::kRequired)),
                   operation_field(), reason_field(),

@@ -42,8 +42,9 @@ void describe_alarms(Table& table) {
        .effect = "The alarm will be hidden for this period, even if it is raised again.",
        .done = "shelved: {alarm}",
        .fields = {alarm, who,
-                  integer_field("minutes", "--minutes", "Duration (min)",
-                                "shelving duration in minutes (default 60)", kMaxShelveMinutes),
+                  integer_field("minutes", "--for,--minutes", "Duration (min)",
+                                "duration, such as 2h, or in minutes (default 60)",
+                                kMaxShelveMinutes),
                   reason_field()},
        .console = Form::kCustom,
        .action = 8,
@@ -146,7 +147,7 @@ void describe_limits(Table& table) {
        .action = 45,
        .route = "sensors/{sensor}/limits",
        .operation = "setSensorLimits"});
-  // On the command line, this is `history limits --none`.
+  // On the command line, this is `history limits --clear`.
   table.push_back({.name = "history remove-limits",
                    .service = "sensors",
                    .message = "remove-limits",

@@ -78,8 +78,8 @@ void describe_shipping(Table& table) {
        .effect = "The lot can no longer be held or scrapped.",
        .done = "shipped: {lot}",
        .fields = {lot_field(),
-                  {"recipient", "--to", "Recipient", "the customer or department", FieldType::kText,
-                   Presence::kRequired},
+                  {"recipient", "--recipient,--to", "Recipient", "the customer or department",
+                   FieldType::kText, Presence::kRequired},
                   with_hint({"reference", "--reference", "Reference", "order or tracking number"},
                             "order or tracking number"),
                   advanced(

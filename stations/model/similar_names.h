@@ -10,33 +10,46 @@
 
 namespace cohort::stations {
 
-/// Returns the number of characters that must be inserted, deleted or replaced, ignoring case.
+/// Returns the number of characters that must be inserted, deleted, replaced or swapped with a
+/// neighbour, ignoring case.
 inline std::size_t edit_distance(std::string_view from, std::string_view to) {
   const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c; };
+  const auto same = [&](std::size_t i, std::size_t j) { return lower(from[i]) == lower(to[j]); };
   std::vector<std::size_t> row(to.size() + 1);
   std::iota(row.begin(), row.end(), std::size_t{0});
-  for (const char letter : from) {
-    std::size_t diagonal = row[0]++;
-    for (std::size_t at = 1; at < row.size(); ++at) {
-      const std::size_t replaced = diagonal + (lower(letter) == lower(to[at - 1]) ? 0U : 1U);
-      diagonal = std::exchange(row[at], std::min({replaced, row[at] + 1, row[at - 1] + 1}));
+  std::vector<std::size_t> previous;
+  for (std::size_t i = 0; i < from.size(); ++i) {
+    const std::vector<std::size_t> earlier = std::exchange(previous, row);
+    ++row[0];
+    for (std::size_t j = 0; j < to.size(); ++j) {
+      const std::size_t replaced = previous[j] + (same(i, j) ? 0U : 1U);
+      row[j + 1] = std::min({replaced, previous[j + 1] + 1, row[j] + 1});
+      if (i > 0 && j > 0 && same(i, j - 1) && same(i - 1, j))
+        row[j + 1] = std::min(row[j + 1], earlier[j - 1] + 1);
     }
   }
   return row.back();
 }
 
-/// Returns the most similar `name` of the objects, or an empty string if none is close.
-std::string find_similar_name(const auto& objects, std::string_view typed) {
+/// Returns the most similar name, or an empty string if none is close. The candidates are strings,
+/// or objects with a field `name`.
+std::string find_similar_name(const auto& candidates, std::string_view typed) {
   constexpr std::size_t kMaxDistance = 2;
   std::size_t best_distance = std::min(kMaxDistance, typed.size() / 2) + 1;
-  std::string best;
-  for (const auto& object : objects) {
-    const std::size_t distance = edit_distance(typed, object.name);
+  std::string_view best;
+  for (const auto& candidate : candidates) {
+    std::string_view name;
+    if constexpr (requires { candidate.name; }) {
+      name = candidate.name;
+    } else {
+      name = candidate;
+    }
+    const std::size_t distance = edit_distance(typed, name);
     if (distance >= best_distance) continue;
     best_distance = distance;
-    best = object.name;
+    best = name;
   }
-  return best;
+  return std::string(best);
 }
 
 }  // namespace cohort::stations

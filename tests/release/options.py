@@ -1,4 +1,5 @@
-"""Extracts the programs' options, arguments and commands from their --help output."""
+"""Extracts the programs' options, arguments and commands from their --help-json output, which includes the hidden aliases."""
+import json
 import os
 import re
 import subprocess
@@ -11,41 +12,26 @@ PROGRAMS = ["cohortd", "cohort", "cohort-station", "cohort-secs", "cohort-plan",
 SCRIPTS = ["deploy/demo", "deploy/setup", "deploy/accounts", "deploy/certificates", "deploy/hosts", "deploy/package", "deploy/build"]
 
 
-def help_of(command, environment=None):
-    done = subprocess.run([*command, "--help"], capture_output=True, text=True, check=False, env=environment, timeout=60)
+def help_of(command, environment=None, option="--help"):
+    done = subprocess.run([*command, option], capture_output=True, text=True, check=False, env=environment, timeout=60)
     return done.stdout
 
 
-def entries(text):
-    """Yields the section title and first column of each entry."""
-    section = ""
-    for line in text.splitlines():
-        title = re.match(r"^ *\[?(\w[\w ]*)[:\]]", line)
-        if title and not line.startswith("   ") and line.rstrip().endswith((":", "]")):
-            section = title[1]
-        entry = re.match(r"^ {2,4}(\S.*?)(?: {2,}|$)", line)
-        if entry and section:
-            # Newer versions of CLI11 print a default as " [VALUE]" instead of "=VALUE".
-            yield section, re.sub(r"^(\S+ \w+) \[([^]]*)\]", r"\1=\2", entry[1])
-
-
-def of_command(path, words, found, environment):
-    """Adds a row for each option and argument of a command and its subcommands."""
-    name = " ".join([os.path.basename(path), *words])
+def of_command(name, command, found):
+    """Adds a row for each option and argument of a command and its subcommands, in the notation of the released --help."""
     found.append((name, "", ""))
     arguments = 0
-    for section, entry in entries(help_of([path, *words], environment)):
-        if section == "Subcommands" and re.fullmatch(r"[a-z][a-z-]*(, [a-z][a-z-]*)*", entry):
-            for spelling in entry.split(", "):  # The command's name, then its aliases.
-                of_command(path, [*words, spelling], found, environment)
-        elif entry.startswith("-"):
-            names, _, takes = entry.partition(" ")
-            if "REQUIRED" in takes and "," in names:
-                takes += f" Spellings:{names}"
-            found += [(name, each, takes.strip()) for each in names.split(",") if each != "-h"]
-        elif section == "Positionals":
+    for option in command.get("options", []):
+        names = option.get("names", [])
+        takes = option.get("type", "") + ("=" + option["default"] if "default" in option and "type" in option else "")
+        if option.get("required"):
+            takes += " REQUIRED" + (f" Spellings:{','.join(names)}" if len(names) > 1 else "")
+        if not names:
             arguments += 1  # identified by position, because the names may change
-            found.append((name, f"argument {arguments}", entry.partition(" ")[2].strip()))
+            names = [f"argument {arguments}"]
+        found += [(name, each, takes.strip()) for each in names if each != "-h"]
+    for inner in command.get("commands", []):
+        of_command(f"{name} {inner['name']}", inner, found)
 
 
 def options_of(programs, project):
@@ -54,7 +40,7 @@ def options_of(programs, project):
     for program in PROGRAMS:
         path = os.path.join(programs, program)
         if os.path.exists(path):
-            of_command(path, [], found, environment)
+            of_command(program, json.loads(help_of([path], environment, "--help-json")), found)
     for script in SCRIPTS:
         text = help_of([os.path.join(project, script)]) if script != "deploy/demo" else ""
         found.append((script, "", ""))

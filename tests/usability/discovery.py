@@ -14,7 +14,7 @@ NON_PATHS = set("""
     CHART DATE DEVICE MORE_LOTS LABEL NOTE PLAN RUN SIGMAS STATION TEXT TIME TIMER TRANSACTION UINT USER VALUE VEHICLE WEEKS WORD ZONE
     --address --commit --lot --lots --mutant --name --only --policy --property --quantity --reason --second --seeds --seen --sensor
     --by --state --station --unit --label --baseline-label --exclude --first-run --last-run --run
-    KEY --attribute --correct --reference --source --to
+    COMMAND KEY --attribute --correct --reference --source --to
     EDIT --comment --copy --instructions --mask --material --measure --op --pass --port --recipe --slots --step --switched --value --wafer-id
 """.split()) | {"cohort-sim replay --profile", "cohort-sim shrink --profile"}
 

@@ -11,8 +11,8 @@
 int main(int argc, char** argv) {
   CLI::App app{
       "Checks the recorded histories of a plant's processes (site-N/history).\n"
-      "Exit codes: 0 no violations; 1 a guarantee was violated; 2 a file is unreadable or "
-      "incomplete, or there are no records.",
+      "Exit codes: 0 no violations; 1 a guarantee was violated; 2 an option is invalid,\n"
+      "a file is unreadable or incomplete, or there are no records.",
       "cohort-check"};
   cohort::config::add_program_flags(app, "cohort-check");
   std::vector<std::string> files;
@@ -21,6 +21,10 @@ int main(int argc, char** argv) {
       ->type_name("FILE")
       ->required();
   app.add_flag("--json", as_json, "print the result as JSON");
-  CLI11_PARSE(app, argc, argv);
+  try {
+    app.parse(argc, argv);
+  } catch (const CLI::ParseError& error) {
+    return app.exit(error) == 0 ? 0 : 2;
+  }
   return cohort::sim::app::check_histories(files, as_json);
 }

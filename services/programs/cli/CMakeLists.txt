@@ -26,7 +26,8 @@ cohort_add_library(log_files LAYER services_cli COLD
 
 # The parser and the parts that all commands share.
 cohort_add_library(cli_frame LAYER services_cli COLD
-  SOURCES command.cpp command.h commands.h context.h invocation.cpp invocation.h local_plant.cpp local_plant.h
+  SOURCES command.cpp command.h commands.h confirmation.cpp confirmation.h context.h examples.cpp examples.h help.cpp help.h
+    invocation.cpp invocation.h local_plant.cpp local_plant.h
     option_rules.cpp option_rules.h shared_option_rules.cpp shared_option_rules.h show.cpp show.h guard_note.h
   DEPS base config wire task client sensors catalog gate cli_words
   EXTERNAL fmt::fmt CLI11::CLI11)

@@ -106,6 +106,11 @@ Result<Duration> parse_length(std::string_view text) {
                                 text));
 }
 
+std::string to_whole_minutes(const std::string& text) {
+  const Result<Duration> length = parse_length(text);
+  return length ? std::to_string(std::chrono::ceil<std::chrono::minutes>(*length).count()) : text;
+}
+
 Result<table::ParsedTime> parse_written_moment(std::string_view text, WallTime now,
                                                BareDate bare_date) {
   if (text == "now") return table::ParsedTime{now};

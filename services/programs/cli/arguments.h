@@ -40,6 +40,9 @@ Result<MemberName> parse_member(std::string_view text, const config::PlantFile& 
 /// kInvalidArgument.
 Result<Duration> parse_length(std::string_view text);
 
+/// Converts a length such as "2h" to minutes, rounding up. Returns any other text unchanged.
+std::string to_whole_minutes(const std::string& text);
+
 using services::catalog::BareDate;
 
 /// Parses a date or timestamp (see Calendar::parse()), "now", a relative time such as "-5m", or a

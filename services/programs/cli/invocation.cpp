@@ -6,7 +6,10 @@
 #include <set>
 #include <utility>
 
+#include "platform/config/help_text.h"
 #include "platform/config/program_flags.h"
+#include "services/programs/cli/confirmation.h"
+#include "services/programs/cli/help.h"
 #include "services/programs/cli/local_plant.h"
 #include "services/programs/cli/shared_option_rules.h"
 
@@ -16,7 +19,7 @@ namespace {
 
 constexpr const char* kDescription =
     "Monitors and controls a Cohort plant from the command line.\n"
-    "For help on a command: cohort COMMAND --help";
+    "For help on a command: cohort help COMMAND";
 
 constexpr const char* kFooter =
     "Exit codes:\n"
@@ -25,8 +28,6 @@ constexpr const char* kFooter =
     "  2  invalid options or plant file; nothing was sent\n"
     "  3  the plant or a required service is unreachable\n"
     "  4  a change was sent but not confirmed; check the result before retrying";
-
-constexpr std::size_t kHelpColumn = 34;
 
 /// Allows the global options to follow a command at any depth.
 void allow_trailing_options(CLI::App& parent) {
@@ -39,8 +40,6 @@ void allow_trailing_options(CLI::App& parent) {
 
 std::unique_ptr<CLI::App> make_app(Invocation& invocation, AddCommands add_commands) {
   auto app = std::make_unique<CLI::App>(kDescription, "cohort");
-  app->get_formatter()->column_width(kHelpColumn);
-  app->footer(kFooter);
   app->require_subcommand(1);
   config::add_program_flags(*app, "cohort");
   app->add_option("--config", invocation.config,
@@ -66,72 +65,11 @@ std::unique_ptr<CLI::App> make_app(Invocation& invocation, AddCommands add_comma
                   "make the change only if the state still matches this value from --dry-run")
       ->type_name("TEXT");
   add_commands(*app, invocation);
+  add_confirmation_flags(*app, invocation);
   allow_trailing_options(*app);
+  add_examples(*app);
+  app->footer(kFooter);  // Set last, so that the commands do not inherit it.
   return app;
-}
-
-/// Returns the innermost command on the command line.
-const CLI::App& chosen(const CLI::App& app) {
-  const std::vector<CLI::App*> inner = app.get_subcommands();
-  // Option groups have no name.
-  const auto command =
-      std::ranges::find_if(inner, [](const CLI::App* each) { return !each->get_name().empty(); });
-  return command == inner.end() ? app : chosen(**command);
-}
-
-/// The place of the first word that is neither an option of the program nor the value of one.
-std::size_t first_command(const CLI::App& app, const std::vector<std::string>& arguments) {
-  std::size_t at = 0;
-  while (at < arguments.size() && arguments[at].starts_with('-')) {
-    const CLI::Option* const option = app.get_option_no_throw(arguments[at]);
-    at += option != nullptr && option->get_items_expected_min() > 0 ? 2 : 1;
-  }
-  return at;
-}
-
-/// A command that has a list and is given no word lists: "audit --last 4" is "audit list --last 4".
-void name_the_list(const CLI::App& app, std::vector<std::string>& arguments) {
-  const std::size_t at = first_command(app, arguments);
-  if (at >= arguments.size()) return;
-  const auto named =
-      app.get_subcommands([&](const CLI::App* known) { return known->check_name(arguments[at]); });
-  if (named.empty()) return;
-  const auto after = arguments.begin() + static_cast<std::ptrdiff_t>(at) + 1;
-  bool has_list = false;
-  for (const CLI::App* word :
-       named.front()->get_subcommands([](const CLI::App*) { return true; })) {
-    const auto matches = [word](const std::string& argument) { return word->check_name(argument); };
-    if (std::any_of(after, arguments.end(), matches)) return;
-    has_list = has_list || word->get_name() == "list";
-  }
-  const bool asks_for_help = std::any_of(after, arguments.end(), [](const std::string& word) {
-    return word == "--help" || word == "-h";
-  });
-  if (has_list && !asks_for_help) arguments.insert(after, "list");
-}
-
-std::string path_of(const CLI::App& command) {
-  const CLI::App* parent = command.get_parent();
-  return parent == nullptr ? command.get_name() : path_of(*parent) + " " + command.get_name();
-}
-
-/// Appends a Markdown section for `command` and for each of its subcommands.
-void append_reference(std::string& page, const CLI::App& command) {
-  const std::string path = path_of(command);
-  const CLI::App* const parent = command.get_parent();
-  std::string help = command.help(parent == nullptr ? "" : path_of(*parent));
-  // Subcommands inherit the footer with the exit codes. The page lists them only once.
-  if (parent != nullptr && command.get_footer() == parent->get_footer()) {
-    help = help.substr(0, help.rfind(command.get_footer()));
-  }
-  help.erase(help.find_last_not_of(" \n") + 1);
-  const bool is_nested = parent != nullptr && parent->get_parent() != nullptr;
-  page += (is_nested ? "\n### " : "\n## ") + path + "\n\n";
-  for (const std::string& alias : command.get_aliases()) page += "Alias: `" + alias + "`\n\n";
-  page += "```text\n" + help + "\n```\n";
-  // CLI11 represents option groups as unnamed subcommands.
-  const auto is_named = [](const CLI::App* inner) { return !inner->get_name().empty(); };
-  for (const CLI::App* inner : command.get_subcommands(is_named)) append_reference(page, *inner);
 }
 
 /// Adds one warning for each option that has no effect. Discards the rules, which refer to the
@@ -146,10 +84,10 @@ void apply_option_rules(Invocation& invocation) {
 }
 
 /// Returns advice on running the command without a plant, or nothing if it needs one.
-std::string no_plant_hint(const CLI::App& app, const Invocation& invocation) {
+std::string no_plant_hint(const CLI::App& command, const Invocation& invocation) {
   if (invocation.dry_run_without_plant)
     return ". To check the files without a plant, add --dry-run";
-  const bool reads_logs = chosen(app).get_option_no_throw("--run-column") != nullptr;
+  const bool reads_logs = command.get_option_no_throw("--run-column") != nullptr;
   return reads_logs ? ". To read a log without a plant, use --file FILE" : "";
 }
 
@@ -171,7 +109,7 @@ std::optional<std::pair<std::string, std::string>> reported_range_of(const CLI::
       {"cohort audit export", "cohort audit verify", "cohort record at", "cohort charts plot",
        "cohort history compare", "cohort history export", "cohort history runs",
        "cohort lots compare", "cohort record export", "cohort record list"});
-  if (std::ranges::count(kReports, path_of(command)) == 0) return std::nullopt;
+  if (std::ranges::count(kReports, config::command_path(command)) == 0) return std::nullopt;
   const auto value_of = [&command](const char* name) {
     const CLI::Option* const option = command.get_option_no_throw(name);
     return option == nullptr || option->empty() ? std::string() : option->results().back();
@@ -186,33 +124,20 @@ std::variant<Invocation, Answered> parse_command_line(std::vector<std::string> a
                                                       AddCommands add_commands) {
   Invocation invocation;
   const std::unique_ptr<CLI::App> app = make_app(invocation, add_commands);
-  name_the_list(*app, arguments);
+  normalize_arguments(*app, arguments);
+  if (std::string error = check_command_name(*app, arguments); !error.empty())
+    return Answered{Exit::kUsage, std::move(error)};
   std::ranges::reverse(arguments);  // CLI11 takes them last first
-  const auto usage_error = [&app](const std::string& text) {
-    return Answered{Exit::kUsage, text + "; see: " + path_of(chosen(*app)) + " --help\n"};
-  };
   try {
     app->parse(arguments);
   } catch (const CLI::CallForVersion& version) {
     return Answered{Exit::kOk, std::string(version.what()) + "\n"};
   } catch (const CLI::CallForHelp&) {
-    const CLI::App& command = chosen(*app);
-    const std::string path = path_of(command);
-    const std::size_t cut = path.find_last_of(' ');
-    return Answered{Exit::kOk, command.help(cut == std::string::npos ? "" : path.substr(0, cut))};
-  } catch (const CLI::ExtrasError&) {  // its text has them last first
-    std::string extras;
-    for (const std::string& each : app->remaining(true)) extras += " " + each;
-    return usage_error("unexpected arguments:" + extras);
-  } catch (const CLI::ArgumentMismatch& error) {
-    // The value of an unknown option is taken for an argument, which causes a misleading error.
-    for (const std::string& each : app->remaining(true)) {
-      if (each.starts_with("--") && each != "--") return usage_error("unknown option " + each);
-    }
-    return usage_error(error.what());
+    return Answered{Exit::kOk, format_command_help(config::chosen_command(*app))};
   } catch (const CLI::ParseError& error) {
-    return usage_error(error.what());
+    return Answered{Exit::kUsage, describe_usage_error(*app, error)};
   }
+  const CLI::App& command = config::chosen_command(*app);
   if (invocation.config.empty() && !invocation.offline) {
     auto local = find_local_plant(".");
     if (local) {
@@ -220,25 +145,23 @@ std::variant<Invocation, Answered> parse_command_line(std::vector<std::string> a
     } else if (invocation.dry_run && invocation.dry_run_without_plant) {
       invocation.offline = invocation.dry_run_without_plant;
     } else {
-      return Answered{Exit::kUsage, local.error().text + no_plant_hint(*app, invocation) + "\n"};
+      return Answered{Exit::kUsage, local.error().text + no_plant_hint(command, invocation) + "\n"};
     }
   }
   if (invocation.dry_run && !invocation.foresees) {
     return Answered{Exit::kUsage, "this command does not support --dry-run\n"};
   }
-  add_shared_option_rules(chosen(*app), path_of(chosen(*app)), invocation);
+  invocation.command = config::command_path(command);
+  for (const CLI::Option* option : config::list_options(command)) {
+    for (const std::string& value : option->results())
+      invocation.typed_values.emplace_back(option->get_name(), value);
+  }
+  add_shared_option_rules(command, invocation.command, invocation);
+  require_confirmation(command, invocation);
   apply_option_rules(invocation);
   invocation.calendar_use = calendar_use_of(*app);
-  invocation.reported_range = reported_range_of(chosen(*app));
+  invocation.reported_range = reported_range_of(command);
   return invocation;
-}
-
-std::string command_reference(AddCommands add_commands) {
-  Invocation invocation;
-  const std::unique_ptr<CLI::App> app = make_app(invocation, add_commands);
-  std::string page;
-  append_reference(page, *app);
-  return page;
 }
 
 bool report_warnings(Invocation& invocation, Printer& printer) {

@@ -32,6 +32,10 @@ enum class CalendarUse : std::uint8_t {
 };
 
 struct Invocation {
+  std::string command;  ///< Full name, such as "cohort lots hold".
+  /// The command's options and arguments with their values, for suggestions after a refusal.
+  std::vector<std::pair<std::string, std::string>> typed_values;
+
   std::filesystem::path config;
   std::string site;              ///< whose daemon to ask; empty: the first that answers
   std::filesystem::path socket;  ///< of that daemon; empty: as in the plant file
@@ -85,9 +89,6 @@ void add_all_commands(CLI::App& app, Invocation& invocation);
 /// `arguments` without the program's name. --help, --version and mistakes are Answered.
 std::variant<Invocation, Answered> parse_command_line(std::vector<std::string> arguments,
                                                       AddCommands add_commands = add_all_commands);
-
-/// Returns the help of every command as Markdown, for docs/reference/commands.md.
-std::string command_reference(AddCommands add_commands = add_all_commands);
 
 /// Prints and clears the pending warnings. Returns false if --strict forbids continuing.
 bool report_warnings(Invocation& invocation, Printer& printer);

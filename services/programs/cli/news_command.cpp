@@ -79,7 +79,7 @@ void print_event(const Context& context, WallTime at, std::optional<std::uint64_
 void add_news_command(CLI::App& app, Invocation& invocation) {
   const auto options = std::make_shared<NewsOptions>();
   CLI::App* command =
-      app.add_subcommand("news", "Show the news posted by the services, oldest first");
+      app.add_subcommand("news", "List the news posted by the services, oldest first");
   command->add_option("--last", options->last, "number of past items (default 20)")
       ->type_name("N")
       ->check(CLI::Range(std::int64_t{0}, news::kMaxItems));

@@ -1,7 +1,7 @@
 /// Declares when a command's options have no effect:
 ///
 ///     OptionRules(*command, invocation)
-///         .needs("--step", "--function")
+///         .needs("--interval", "--function")
 ///         .ignored_if("--excel", [options] { return !options->is_csv(); }, "except on CSV files");
 ///
 /// The rules are evaluated after parsing. Each ignored option produces a warning before the command

@@ -22,6 +22,7 @@
 #include "services/programs/cli/arguments.h"
 #include "services/programs/cli/certificate_report.h"
 #include "services/programs/cli/local_plant.h"
+#include "services/programs/cli/lots/spellings.h"
 #include "services/programs/cli/words.h"
 
 namespace cohort::cli {
@@ -142,6 +143,12 @@ task::Task<int> main_task(Context context, const Invocation* invocation, Outcome
   }
   const Exit exit = co_await run_in_time(context, invocation);
   outcome->exit = exit;
+  if (exit != Exit::kRefused || context.json) co_return 0;
+  auto hints = task::within(context.host().scheduler(), find_spelling_hints(context, invocation),
+                            timeout_of(*invocation));
+  const std::optional<std::vector<std::string>> found = co_await hints;
+  if (!found) co_return 0;
+  for (const std::string& hint : *found) context.printer->problem(hint);
   co_return 0;
 }
 

@@ -27,7 +27,7 @@ Exit foreseen(const Context& context, const std::string& consequence, const std:
   answer.set("consequence", consequence).set("seen", seen);
   return show(context, Result<wire::Message>(answer), [&](const wire::Message&) {
     context.line(harmless(calendar().with_dates(consequence)));
-    if (seen.empty()) return;
+    if (seen.empty() || context.is_confirming) return;
     context.line(
         harmless("to apply only if the state is unchanged, add: --expect \"" + seen + "\""));
   });

@@ -1,11 +1,15 @@
-// Goal: command lines are parsed, or rejected with a pointer to their help; the command reference
-//   matches the program's help.
-// Method: parsing without a plant; docs/reference/commands.md is compared with command_reference().
+// Goal: command lines are parsed, or rejected with a suggestion and a pointer to their help; the
+//   help of every command is readable, and its examples are valid.
+// Method: parsing without a plant.
 #include "services/programs/cli/invocation.h"
 
-#include <QFile>
+#include <QDir>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QProcess>
+#include <QRegularExpression>
 #include <QTest>
-#include <set>
 #include <sstream>
 
 #include "program/paths.h"
@@ -23,27 +27,32 @@ std::variant<Invocation, Answered> parse(const char* line) {
   return parse_command_line(std::move(words));
 }
 
-/// CLI11 lists the options that an option excludes in the order of their addresses, which varies.
-std::string with_sorted_exclusions(std::string help) {
-  const std::string label = " Excludes:";
-  for (std::size_t at = help.find(label); at != std::string::npos; at = help.find(label, at)) {
-    at += label.size();
-    const std::size_t start = at;
-    std::set<std::string> options;
-    while (help[at] == ' ') {
-      const std::size_t end = help.find_first_of(" \n", at + 1);
-      const std::string word = help.substr(at, end - at);
-      const bool is_positional =
-          word.size() > 2 && word.find_first_not_of(" ABCDEFGHIJKLMNOPQRSTUVWXYZ_") == word.npos;
-      if (!word.starts_with(" --") && !is_positional) break;
-      options.insert(word);
-      at = end;
-    }
-    std::string sorted;
-    for (const std::string& option : options) sorted += option;
-    help.replace(start, at - start, sorted);
+QString answer_to(const QString& line) {
+  const auto parsed = parse(qPrintable(line));
+  const auto* const answered = std::get_if<Answered>(&parsed);
+  return answered == nullptr ? QString() : QString::fromStdString(answered->text);
+}
+
+/// Returns the words after `cohort` of all commands, without aliases.
+QStringList list_command_paths(const QJsonObject& command, const QString& path) {
+  QStringList paths{path};
+  for (const QJsonValue inner : command["commands"].toArray()) {
+    if (!inner["alias_of"].isUndefined()) continue;
+    paths += list_command_paths(inner.toObject(), path + " " + inner["name"].toString());
   }
-  return help;
+  return paths;
+}
+
+QStringList list_command_paths() {
+  return list_command_paths(QJsonDocument::fromJson(answer_to("--help-json").toUtf8()).object(),
+                            "");
+}
+
+std::vector<std::string> split_like_shell(QString line) {
+  std::vector<std::string> words;
+  for (const QString& word : QProcess::splitCommand(line.replace('\'', '"')))
+    words.push_back(word.toStdString());
+  return words;
 }
 
 config::PlantFile plant() {
@@ -196,9 +205,9 @@ class TstCliCommandLine : public QObject {
   }
 
   void wordsTooMany_areNamedInTheirOrder() {
-    const auto parsed = parse("report --last 3 more");
+    const auto parsed = parse("report last 3 more");
     const std::string text = std::get<Answered>(parsed).text;
-    QVERIFY2(text.starts_with("unexpected arguments: --last 3 more; "), text.c_str());
+    QVERIFY2(text.starts_with("unexpected arguments: last 3 more; "), text.c_str());
   }
 
   void commandLine_withoutPlantFile_isRefused() {
@@ -263,7 +272,7 @@ class TstCliCommandLine : public QObject {
     }
   }
 
-  void releasedSpelling_isAnAlias_data() {
+  void releasedSpelling_isAHiddenAlias_data() {
     QTest::addColumn<QString>("line");
     QTest::addColumn<QString>("standard");
     QTest::addColumn<QString>("released");
@@ -277,23 +286,136 @@ class TstCliCommandLine : public QObject {
     row("logs %1 alarms --confirm", "force-recover", "go-on");
     row("materials %1 B1", "discard-bottle", "drop-bottle");
     row("%1 waiting lots release-hold Pa-1", "--expect", "--seen");
-    row("logs force-recover %1 alarms", "--confirm", "--i-know");
-    row("sites force-form %1 --reason lost", "--confirm", "--i-know");
+    row("logs force-recover %1 alarms", "--yes", "--i-know");
+    row("logs force-recover alarms %1", "--yes", "--confirm");
+    row("sites force-form %1 --reason lost", "--yes", "--i-know");
+    row("sites force-form --reason lost %1", "--yes", "--confirm");
+    row("simulate %1 a.html", "--html", "--report");
+    row("simulate %1 --json", "--list-rules", "--rules");
+    row("history aggregate s %1 1h", "--interval", "--step");
+    row("history export a.csv %1 1h", "--interval", "--step");
+    row("history limits s %1", "--clear", "--none");
+    row("charts show c %1 5", "--limit", "--rows");
+    row("lots resolve L --reason r %1 Lab", "--area", "--at");
+    row("lots change-route L --reason r %1 4", "--step", "--next-step");
+    row("lots ship L %1 Acme", "--recipient", "--to");
+    row("lots start-week %1 3", "--count", "--lots");
+    row("alarms shelve a --reason r %1 30", "--for", "--minutes");
+    row("tool trial Ma --carrier C --recipe R %1 30", "--for", "--minutes");
+    row("transport waiting %1 Lab", "--area", "--from");
+    row("transport waiting --json %1 Lab", "--destination", "--to");
+    row("recipes upload Ma r %1 r.bin", "--output", "--file");
+    row("report %1 customer", "--group-by", "--by");
     row("history import %1 /dev/null", "--skip-invalid", "--skip-wrong");
     row("stations carrier %1 Ma C1 --reason damaged", "--reject", "--refuse");
     row("simulate %1", "--distribute", "--plant");
   }
-  void releasedSpelling_isAnAlias() {
+  void releasedSpelling_isAHiddenAlias() {
     QFETCH(QString, line);
     QFETCH(QString, standard);
     QFETCH(QString, released);
     QVERIFY(std::holds_alternative<Invocation>(parse(qPrintable(line.arg(standard)))));
     QVERIFY(std::holds_alternative<Invocation>(parse(qPrintable(line.arg(released)))));
-    // The release guard reads both spellings from a single entry in the help.
-    const QString help_line = line.section("%1", 0, 0) + "--help";
-    const std::string help = std::get<Answered>(parse(qPrintable(help_line))).text;
-    const QString entry = standard + (standard.startsWith('-') ? "," : ", ") + released;
-    QVERIFY2(help.contains(entry.toStdString()), help.c_str());
+    const QString help = answer_to(line.section("%1", 0, 0) + "--help");
+    QVERIFY2(help.contains("\n  " + standard + " "), qPrintable(help));
+    QVERIFY2(!help.contains(QRegularExpression("(\n  |, ?)" + released + "[ \n]")),
+             qPrintable(help));
+  }
+
+  void help_ofEveryCommand_hasValidExamplesAndNoParserNotation() {
+    static const QRegularExpression notation(
+        R"(\b(U?INT|FLOAT|REQUIRED|POSITIVE|SUBCOMMAND|Positionals)\b|Excludes:|Needs:|Env:|[A-Z]:[A-Z{]+[ (,].*\[|Option Group|\{|\dx\))");
+    // `history import` checks that its files exist.
+    QVERIFY(QDir::setCurrent(QString::fromStdString(tests::source_path("deploy/config"))));
+    const QStringList paths = list_command_paths();
+    QVERIFY(paths.size() > 170);
+    for (const QString& path : paths) {
+      const QString help = answer_to(path + " --help");
+      QVERIFY2(!help.contains(notation), qPrintable(help));
+      const QString examples = help.section("\nExamples:\n", 1).section("\n\n", 0, 0);
+      QVERIFY2(examples.startsWith("  cohort" + path), qPrintable(help));
+      for (const QString& example : examples.split('\n', Qt::SkipEmptyParts)) {
+        const auto parsed =
+            parse_command_line(split_like_shell("--config plant.toml " + example.mid(9)));
+        if (const auto* const answered = std::get_if<Answered>(&parsed)) {
+          QVERIFY2(answered->exit == Exit::kOk,
+                   qPrintable(example + ": " + answered->text.c_str()));
+        } else {
+          QVERIFY2(std::get<Invocation>(parsed).warnings.empty(), qPrintable(example));
+        }
+      }
+    }
+  }
+
+  void help_ofLongCommandLists_isGroupedAndLeadsWithDailyWork() {
+    QVERIFY(answer_to("--help").contains("[OPTIONS]\n\nDaily work:\n  lots "));
+    for (const QString command : {"", "lots", "stations", "history", "plant"})
+      QVERIFY2(!answer_to(command + " --help").contains("\nCommands:"), qPrintable(command));
+  }
+
+  void helpAndVersion_areCommands() {
+    QVERIFY(answer_to("version").startsWith("cohort "));
+    QCOMPARE(answer_to("version"), answer_to("--version"));
+    QCOMPARE(answer_to("help"), answer_to("--help"));
+    QCOMPARE(answer_to("help lots"), answer_to("lots --help"));
+    QCOMPARE(answer_to("help lots list"), answer_to("lots list --help"));
+    QCOMPARE(answer_to("lots help hold"), answer_to("lots hold --help"));
+    QCOMPARE(std::get<Invocation>(parse("lots show help")).command, "cohort lots show");
+  }
+
+  void mistake_isExplained_data() {
+    QTest::addColumn<QString>("line");
+    QTest::addColumn<QString>("text");
+    const auto row = [](const char* line, const char* text) {
+      QTest::newRow(line) << line << text;
+    };
+    row("lost", "unknown command 'lost' (did you mean cohort lots?)");
+    row("help lost", "did you mean cohort lots?");
+    row("lot list", "did you mean cohort lots?");
+    row("station list", "did you mean cohort stations?");
+    row("scrap L", "did you mean cohort lots scrap?");
+    row("lots trackin L --station S --op 10", "did you mean cohort lots track-in?");
+    row("alarms ack a", "did you mean cohort alarms acknowledge?");
+    row("history --archive old sensors renam a b", "did you mean cohort history sensors rename?");
+    row("lots xyzzy", "unknown command 'xyzzy'; see: cohort lots --help");
+    row("lots start Pa --wafer 4", "unknown option --wafer (did you mean --wafers?)");
+    row("lots hold L --reson=x", "unknown option --reson (did you mean --reason?)");
+    row("lots resolve L --reason r --dne", "did you mean --done?");
+    row("sites -json", "did you mean --json?");
+    row("plant", "a command is required; see: cohort plant --help\n\nExamples:");
+    row("sites --timeout 0", "--timeout: invalid value '0'; allowed: 0.1 to 3600;");
+    row("lots --last 0", "--last: invalid value '0'; allowed: more than 0;");
+    row("lots start Pa --count many", "--count: invalid value 'many';");
+    row("simulate --decimal dot", "--decimal: invalid value 'dot'; allowed: point, comma;");
+    row("lots --limit", "--limit needs a value;");
+    row("lots --limit 1 --limit 2", "--limit was given too many times;");
+    row("lots --limit 1 --last 2", " cannot be used with --l");
+    row("lots resolve L --reason r", "give exactly one of --area, --done, --not-done;");
+    row("alarms shelve a --reason r --for 13h", "--for: 780 is out of range");
+    row("approve list 3", "NUMBER: invalid value 'list'");
+  }
+  void mistake_isExplained() {
+    QFETCH(QString, line);
+    QFETCH(QString, text);
+    QVERIFY2(answer_to(line).contains(text), qPrintable(answer_to(line)));
+    QCOMPARE(std::get<Answered>(parse(qPrintable(line))).exit, Exit::kUsage);
+  }
+
+  void list_isOptionalForEveryList() {
+    for (const QString command :
+         {"lots", "lots %1 --state hold", "stations", "alarms", "sites", "materials", "settings",
+          "logs", "groups", "approve", "news %1 --last 3", "charts", "record", "history sensors",
+          "history limits", "history runs", "stations jobs", "plant lost-periods"}) {
+      const QString line = command.contains("%1") ? command : command + " %1 --json";
+      QCOMPARE(answer_to(line.arg("list")) + answer_to(line.arg("")), QString());
+      const auto listed = std::get<Invocation>(parse(qPrintable(line.arg("list"))));
+      const auto bare = std::get<Invocation>(parse(qPrintable(line.arg(""))));
+      QVERIFY(listed.run != nullptr && !listed.changes);
+      QCOMPARE(listed.command, bare.command);
+      QVERIFY(listed.typed_values == bare.typed_values);
+    }
+    QVERIFY(std::get<Invocation>(parse("history limits list --high 3")).changes);
+    QVERIFY(!answer_to("plant reset list").isEmpty());
   }
 
   void whatIf_acceptsStandardAndReleasedKeywords() {
@@ -305,24 +427,6 @@ class TstCliCommandLine : public QObject {
     QCOMPARE(commands.size(), std::size_t{4});
     QCOMPARE(commands[0].index(), commands[1].index());
     QCOMPARE(commands[2].index(), commands[3].index());
-  }
-
-  /// Regenerates the page instead of comparing it if COHORT_REWRITE is set.
-  void commandReference_isUpToDate() {
-    const std::string regenerate = "COHORT_REWRITE=1 build/quick/bin/tst_cli_command_line";
-    const QByteArray expected = QByteArray::fromStdString(
-        "# Command reference\n\n<!-- Generated; do not edit. To update: " + regenerate +
-        " -->\n\nThis page lists the `--help` output of every `cohort` command. "
-        "For an introduction, see the [command-line guide](../guide/command-line.md).\n" +
-        with_sorted_exclusions(command_reference()));
-    QFile page(tests::source_path("docs/reference/commands.md"));
-    if (qEnvironmentVariableIsSet("COHORT_REWRITE")) {
-      QVERIFY(page.open(QIODevice::WriteOnly));
-      QVERIFY(page.write(expected) == expected.size());
-      return;
-    }
-    QVERIFY2(page.open(QIODevice::ReadOnly) && page.readAll() == expected,
-             ("docs/reference/commands.md is out of date; run: " + regenerate).c_str());
   }
 };
 

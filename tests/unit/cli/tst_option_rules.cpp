@@ -47,7 +47,7 @@ class TstOptionRules : public QObject {
     row("--span 1h", "history events --from 2h", "history events --to 2h");
     row("--span 1h", "history lot A", "history carrier C");
     row("--height 5", "--json history plot s", "history plot s");
-    row("--step 1m", "history export f.csv", "history export f.csv --function count");
+    row("--interval 1m", "history export f.csv", "history export f.csv --function count");
     row("--stepped", "history export f.csv", "history export f.csv --function interpolative");
     row("--stepped", "history aggregate s --function count", "history aggregate s");
     row("--excel", "history export f.parquet", "history export f.csv");

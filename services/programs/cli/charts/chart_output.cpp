@@ -132,7 +132,7 @@ void print_control_chart(const Context& context, const spc::Chart& chart, std::s
   print_table(context, shown, columns);
   if (shown.size() == chart.points.size()) return;
   context.line(
-      fmt::format("last {} of {} runs; use --rows to list more", rows, chart.points.size()));
+      fmt::format("last {} of {} runs; use --limit to list more", rows, chart.points.size()));
 }
 
 }  // namespace cohort::cli

@@ -148,10 +148,10 @@ void add_range_options(const ChartCommand& command) {
 }
 
 void add_rows_option(const ChartCommand& command, Invocation& invocation) {
-  command->add_option("--rows", command.options.rows, "number of runs to list (default 30)")
+  command->add_option("--limit,--rows", command.options.rows, "number of runs to list (default 30)")
       ->type_name("N")
       ->check(CLI::Range(std::size_t{0}, sensors::kMaxRunsPerQuery));
-  OptionRules(*command.app, invocation).ignored_with("--rows", "--json");
+  OptionRules(*command.app, invocation).ignored_with("--limit", "--json");
 }
 
 void add_chart_plot_command(CLI::App& charts, Invocation& invocation, FindSpecLimits find_limits) {

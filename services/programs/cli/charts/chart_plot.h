@@ -37,7 +37,7 @@ using ChartCommand = Command<ControlChartOptions>;
 void add_definition_options(const ChartCommand& command);
 /// Adds --from, --to and --last.
 void add_range_options(const ChartCommand& command);
-/// Adds --rows.
+/// Adds --limit.
 void add_rows_option(const ChartCommand& command, Invocation& invocation);
 
 /// Reads the chart's runs and computes its limits. Prints its warnings.

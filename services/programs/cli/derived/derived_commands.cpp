@@ -23,6 +23,11 @@ using catalog::Field;
 using catalog::FieldType;
 using catalog::Presence;
 
+/// Returns the standard spelling of a field's option.
+std::string option_name(const Field& field) {
+  return std::string(field.option.substr(0, field.option.find(',')));
+}
+
 /// Stores an option's value. Throws CLI::ValidationError if the value is invalid.
 void store_argument(Arguments& arguments, const Field& field, std::string value) {
   const auto number = field.type == FieldType::kInteger || field.type == FieldType::kStep;
@@ -33,7 +38,7 @@ void store_argument(Arguments& arguments, const Field& field, std::string value)
       (number && value.starts_with('-')) || (is_optional_count && value == "0");
   if (!field.is_checked_by_service || is_unsendable) {
     const Result<void> valid = catalog::check_value(field, value);
-    if (!valid) throw CLI::ValidationError(std::string(field.option), valid.error().text);
+    if (!valid) throw CLI::ValidationError(option_name(field), valid.error().text);
   }
   arguments[std::string(field.name)] = std::move(value);
 }
@@ -123,8 +128,7 @@ void add_options(CLI::App& app, const catalog::Command& command,
     CLI::Option* const option = add_typed_option(is_grouped ? *group : app, field, arguments);
     const bool has_substitute = command.substitute_for(field.name) != nullptr;
     option->required(field.presence == Presence::kRequired && !has_substitute);
-    if (!field.replaces.empty())
-      option->excludes(std::string(command.field(field.replaces)->option));
+    if (!field.replaces.empty()) option->excludes(option_name(*command.field(field.replaces)));
     if (field.type == FieldType::kFlag) continue;
     if (field.option.starts_with('-'))
       option->type_name(std::string(catalog::placeholder_of(field)));
@@ -137,7 +141,7 @@ void require_substituted_options(const catalog::Command& command, const Argument
     if (field.replaces.empty() || arguments.contains(field.name)) continue;
     const Field& replaced = *command.field(field.replaces);
     if (replaced.presence != Presence::kRequired || arguments.contains(replaced.name)) continue;
-    throw CLI::RequiredError(fmt::format("{} or {}", replaced.option, field.option));
+    throw CLI::RequiredError(fmt::format("{} or {}", option_name(replaced), field.option));
   }
 }
 
@@ -162,12 +166,12 @@ Result<void> check_dates(const catalog::Command& command, const Arguments& argum
 
 task::Task<Exit> run_derived_command(Context context, const catalog::Command* command,
                                      Arguments arguments) {
-  const std::vector<std::string> hints = co_await resolve_names(context, command, &arguments);
+  co_await resolve_names(context, command, &arguments);
   const Refinement* const refinement = find_refinement(command->name);
   auto running = refinement != nullptr && refinement->run != nullptr
                      ? refinement->run(context, command, std::move(arguments))
                      : run_command(context, command, std::move(arguments));
-  co_return with_hints(context, co_await running, hints);
+  co_return co_await running;
 }
 
 void add_derived_command(CLI::App& app, Invocation& invocation, const catalog::Command& command) {

@@ -20,7 +20,7 @@ struct Refinement {
   void (*check)(const Arguments&) = nullptr;
   /// Runs the command in place of run_command().
   task::Task<Exit> (*run)(Context, const services::catalog::Command*, Arguments) = nullptr;
-  /// Adds options that `run` removes from the arguments again.
+  /// Adjusts the generated options, or adds some that `run` removes from the arguments again.
   void (*add_options)(CLI::App&, const std::shared_ptr<Arguments>&) = nullptr;
 };
 

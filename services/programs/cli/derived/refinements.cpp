@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "services/clients/station_service/api.h"
+#include "services/programs/cli/arguments.h"
 #include "services/programs/cli/derived/derived_commands.h"
 #include "services/programs/cli/derived/side_query.h"
 #include "services/programs/cli/derived/tracking.h"
@@ -172,7 +173,12 @@ void check_station_state(const Arguments& arguments) {
   throw CLI::ValidationError("STATE", catalog::check_value(field, state).error().text);
 }
 
+void accept_shelving_length(CLI::App& command, const std::shared_ptr<Arguments>&) {
+  command.get_option("--for")->type_name("LENGTH")->transform(to_whole_minutes);
+}
+
 constexpr Refinement kRefinements[] = {
+    {.command = "alarms shelve", .add_options = accept_shelving_length},
     {.command = "lots start-week", .run = plan_week},
     {.command = "lots change-route", .run = change_route},
     {.command = "lots edit-route", .run = run_with_notice},

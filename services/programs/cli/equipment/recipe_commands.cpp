@@ -11,6 +11,7 @@
 #include "services/programs/cli/derived/derived_commands.h"
 #include "services/programs/cli/equipment/recipe_comparison.h"
 #include "services/programs/cli/lots/scheduling_calls.h"
+#include "services/programs/cli/lots/spellings.h"
 #include "services/programs/cli/output_path.h"
 #include "stations/model/recipe_text.h"
 
@@ -97,6 +98,7 @@ void print_comparison(const Context& context, const std::string& station,
 }
 
 task::Task<Exit> compare(Context context, std::string station) {
+  co_await respell(context, services::catalog::Target::kStation, &station);
   const auto approved = co_await read_approved(context, station);
   if (!approved) co_return failed_at(context, scheduling::kGroup, approved.error(), false);
   Message::List rows;
@@ -175,6 +177,7 @@ Result<Recipes::Row> known_recipe(const Recipes& approved, const RecipeOptions& 
 }
 
 task::Task<Exit> download(Context context, RecipeOptions options) {
+  co_await respell(context, services::catalog::Target::kStation, &options.station);
   const auto approved = co_await read_approved(context, options.station);
   if (!approved) co_return failed_at(context, scheduling::kGroup, approved.error(), false);
   const auto recipe = known_recipe(*approved, options);
@@ -197,6 +200,7 @@ task::Task<Exit> download(Context context, RecipeOptions options) {
 }
 
 task::Task<Exit> upload(Context context, RecipeOptions options) {
+  co_await respell(context, services::catalog::Target::kStation, &options.station);
   const auto approved = co_await read_approved(context, options.station);
   if (!approved) co_return failed_at(context, scheduling::kGroup, approved.error(), false);
   StationRecipe about{approved->service, options.station, options.recipe};
@@ -211,7 +215,8 @@ task::Task<Exit> upload(Context context, RecipeOptions options) {
     if (!written) co_return failed(context, written.error(), false);
     held->erase("body");
   } else if (!options.file.empty()) {
-    context.printer->warning("--file has no effect, because the station does not have the recipe");
+    context.printer->warning(
+        "--output has no effect, because the station does not have the recipe");
   }
   if (const auto allowed = context.printer->check_strict(); !allowed) {
     context.printer->problem(allowed.error().text);
@@ -257,6 +262,7 @@ Arguments approval_of(const RecipeOptions& options, const Message& held) {
 }
 
 task::Task<Exit> approve(Context context, RecipeOptions options) {
+  co_await respell(context, services::catalog::Target::kStation, &options.station);
   const auto approved = co_await read_approved(context, options.station);
   if (!approved) co_return failed_at(context, scheduling::kGroup, approved.error(), false);
   const auto recipe = known_recipe(*approved, options);
@@ -319,7 +325,7 @@ void add_upload(CLI::App& parent, Invocation& invocation) {
   CLI::App* const command =
       add_command(parent, "upload",
                   "Show a station's recipe and its differences from the approved one", options);
-  command->add_option("--file", options->file, "write the recipe's body to this file")
+  command->add_option("--output,--file", options->file, "write the recipe's body to this file")
       ->type_name("FILE");
   command->callback([&invocation, options] {
     invocation.prepare = [options](Invocation&, const config::PlantFile& plant) {

@@ -104,12 +104,8 @@ void print_station_detail(const Context& context, const StationDetail& station) 
 }
 
 task::Task<Exit> show_station_detail(Context context, StationDetail::Question question) {
-  const ResolvedName tool =
-      co_await resolve_name(context, services::catalog::Target::kStation, question.station);
-  question.station = tool.name;
-  const Exit exit =
-      co_await show<StationDetail>(context, std::move(question), print_station_detail);
-  co_return with_hints(context, exit, tool.hints);
+  co_await respell(context, services::catalog::Target::kStation, &question.station);
+  co_return co_await show<StationDetail>(context, std::move(question), print_station_detail);
 }
 
 }  // namespace

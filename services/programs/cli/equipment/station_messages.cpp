@@ -250,14 +250,11 @@ task::Task<Result<void>> LogMerger::print_new() {
 
 task::Task<Exit> show_station_messages(Context context, MessageOptions options) {
   const bool follows = options.follow;
-  const ResolvedName tool =
-      co_await resolve_name(context, services::catalog::Target::kStation, options.filter.station);
-  options.filter.station = tool.name;
+  co_await respell(context, services::catalog::Target::kStation, &options.filter.station);
   LogMerger merger(context, std::move(options));
   while (true) {
     const Result<void> printed = co_await merger.print_new();
-    if (!printed)
-      co_return with_hints(context, failed(context, printed.error(), false), tool.hints);
+    if (!printed) co_return failed(context, printed.error(), false);
     if (!follows) co_return Exit::kOk;
     co_await context.host().scheduler().sleep_for(kMessagePollInterval);
     if (context.host().stopping()) co_return Exit::kOk;

@@ -59,14 +59,9 @@ void print_station_queue(const Context& context, const scheduling::StationQueue&
 }
 
 task::Task<Exit> show_station_queue(Context context, scheduling::OperateView::Question question) {
-  const ResolvedName tool =
-      co_await resolve_name(context, services::catalog::Target::kStation, question.station);
-  question.station = tool.name;
+  co_await respell(context, services::catalog::Target::kStation, &question.station);
   const auto view = co_await scheduling::ask<scheduling::OperateView>(context.process(), question);
-  if (!view) {
-    co_return with_hints(context, failed_at(context, scheduling::kGroup, view.error(), false),
-                         tool.hints);
-  }
+  if (!view) co_return failed_at(context, scheduling::kGroup, view.error(), false);
   const scheduling::StationQueue station = view->station.value_or(scheduling::StationQueue());
   if (context.json) {
     context.line(wire::to_message(station).set("plant_time_ms", view->plant_time_ms).to_json());

@@ -10,6 +10,7 @@
 #include "services/programs/cli/commands.h"
 #include "services/programs/cli/option_rules.h"
 #include "stations/config/fab_file.h"
+#include "stations/model/similar_names.h"
 
 namespace cohort::cli {
 namespace {
@@ -27,8 +28,11 @@ Result<ToolTarget> station_target(const std::string& name, const Invocation& par
   if (station == nullptr) {
     std::string names;
     for (const config::Station& each : fab->plant.stations) names += " " + each.name;
-    return make_error(Errc::kInvalidArgument, fmt::format("{} has no station '{}'; available:{}",
-                                                          parsed.config.string(), name, names));
+    const std::string similar = stations::find_similar_name(fab->plant.stations, name);
+    return make_error(
+        Errc::kInvalidArgument,
+        fmt::format("{} has no station '{}'; {}", parsed.config.string(), name,
+                    similar.empty() ? "available:" + names : "did you mean " + similar + "?"));
   }
   if (stations::is_manual(*station)) {
     return make_error(Errc::kInvalidArgument,

@@ -168,8 +168,11 @@ void add_tool_trial(CLI::App& tool, Invocation& invocation) {
                    "another lot for the batch, in its carrier's lowest free slots; repeatable")
       ->type_name("LOT,CARRIER[,WAFERS[,PORT]]")
       ->allow_extra_args(false);
-  command->add_option("--minutes", options->minutes, "maximum time to monitor the job (default 60)")
-      ->type_name("MINUTES")
+  command
+      ->add_option("--for,--minutes", options->minutes,
+                   "maximum time to monitor the job, such as 2h, or in minutes (default 60)")
+      ->type_name("LENGTH")
+      ->transform(to_whole_minutes)
       ->check(CLI::Range(1, 10'000));
   command->add_flag("--yes", options->yes, "run all steps without confirmation");
   command->callback([&invocation, options] {

@@ -163,7 +163,7 @@ void add_limits(CLI::App& parent, Invocation& invocation) {
                    "alarm priority, from 1 (urgent) to 4 (default 3)")
       ->needs(sensor)
       ->check(CLI::Range(1, 4));
-  command->add_flag("--none", *none, "remove the sensor's limits")->needs(sensor);
+  command->add_flag("--clear,--none", *none, "remove the sensor's limits")->needs(sensor);
   command->add_option("--reason", change->reason, "reason, for the audit trail")
       ->type_name("TEXT")
       ->needs(sensor);
@@ -171,7 +171,7 @@ void add_limits(CLI::App& parent, Invocation& invocation) {
   OptionRules rules(*command, invocation);
   rules.needs("--by", "SENSOR");
   for (const char* option : {"--low", "--high", "--hysteresis", "--priority"}) {
-    rules.ignored_with(option, "--none");
+    rules.ignored_with(option, "--clear");
   }
   command->callback([&invocation, change, none] {
     invocation.changes = !change->sensor.empty();

@@ -250,7 +250,8 @@ void add_export_command(CLI::App& history, Invocation& invocation) {
       ->type_name("NAME")
       ->delimiter(',');
   added
-      ->add_option("--step", options->step, "with --function: length of each interval (default 1h)")
+      ->add_option("--interval,--step", options->step,
+                   "with --function: length of each interval (default 1h)")
       ->type_name("LENGTH");
   add_stepped_option(*added, invocation, options);
   add_lot_options(*added, options->selection);
@@ -269,7 +270,7 @@ void add_export_command(CLI::App& history, Invocation& invocation) {
     return table::format_of(options->file) != table::Format::kCsv;
   };
   OptionRules(*added, invocation)
-      .needs("--step", "--function")
+      .needs("--interval", "--function")
       .ignored_if("--excel", is_not_csv, "except on CSV files")
       .ignored_if("--raw", is_not_csv, "except on CSV files");
 }

@@ -321,7 +321,8 @@ void add_aggregate(CLI::App& parent, Invocation& invocation) {
       ->type_name("NAME")
       ->delimiter(',');
   command
-      ->add_option("--step", options->step, "length of each interval (default: the entire range)")
+      ->add_option("--interval,--step", options->step,
+                   "length of each interval (default: the entire range)")
       ->type_name("LENGTH");
   add_time_options(*command, invocation, options->times);
   add_stepped_option(*command, invocation, options);

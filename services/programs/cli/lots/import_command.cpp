@@ -74,9 +74,8 @@ task::Task<Result<std::vector<std::string>>> preview_wip(Context context,
   std::map<std::string, std::string> products;
   for (services::dispatch::ImportedLot& row : wip->command.rows) {
     if (!products.contains(row.product)) {
-      const ResolvedName product =
+      products[row.product] =
           resolve_name_in(plant->model, context, services::catalog::Target::kProduct, row.product);
-      products[row.product] = product.name;
     }
     row.product = products.at(row.product);
     row.operation = respell_label(row.operation);

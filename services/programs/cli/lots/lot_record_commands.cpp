@@ -285,7 +285,7 @@ void add_period_options(CLI::App& report, Invocation& invocation,
   const auto options = std::make_shared<RecordOptions>();
   add_record_filters(report, *options);
   report
-      .add_option("--by", options->group_by,
+      .add_option("--group-by,--by", options->group_by,
                   "group by product (default) or by an attribute, such as customer")
       ->check(require_text)
       ->type_name("KEY");
@@ -295,7 +295,8 @@ void add_period_options(CLI::App& report, Invocation& invocation,
     invocation.run = run_default;
     const auto is_given = [&report](const char* option) { return report.count(option) > 0; };
     if (std::ranges::none_of(
-            std::array{"--from", "--to", "--product", "--attribute", "--by", "--html"}, is_given))
+            std::array{"--from", "--to", "--product", "--attribute", "--group-by", "--html"},
+            is_given))
       return;
     invocation.prepare = [options](Invocation& prepared, const config::PlantFile& plant) {
       return options->complete(prepared, plant);

@@ -34,7 +34,7 @@ void print_materials(const Context& context, const Materials& answer) {
 
 void add_material_commands(CLI::App& app, Invocation& invocation) {
   CLI::App* const materials = app.add_subcommand(
-      "materials", "Manage reticles, resist bottles, and blocked or expiring batches");
+      "materials", "List and manage reticles, resist bottles, and blocked or expiring batches");
   materials->require_subcommand(0, 1);
   materials->callback([&invocation] {
     if (invocation.run) return;

@@ -15,7 +15,7 @@ using wire::Message;
 
 std::string remark_on(const Transport::Move& move) {
   if (move.state == "stranded") {
-    return "forcibly withdrawn; report the lots' location with cohort lots resolve LOT --at AREA";
+    return "forcibly withdrawn; report the lots' location with cohort lots resolve LOT --area AREA";
   }
   if (move.overdue) return "withdrawn but still running; use --force to abort";
   if (!move.withdrawal.empty()) return "withdrawn: " + move.withdrawal;
@@ -104,8 +104,9 @@ void add_transport_commands(CLI::App& app, Invocation& invocation) {
   const auto waiting = add_command(*transport, invocation, "waiting",
                                    "List the lots that wait for a vehicle, longest wait first",
                                    show_page<scheduling::WaitingLots, print_waiting_lots>);
-  add_filter_option(*waiting.app, "--from", waiting.options.from, "only lots in this area");
-  add_filter_option(*waiting.app, "--to", waiting.options.to, "only lots bound for this area");
+  add_filter_option(*waiting.app, "--area,--from", waiting.options.from, "only lots in this area");
+  add_filter_option(*waiting.app, "--destination,--to", waiting.options.to,
+                    "only lots bound for this area");
   add_page_options(*waiting.app, waiting.options, cell(scheduling::Page::kDefaultLimit));
 }
 

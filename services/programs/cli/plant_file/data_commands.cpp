@@ -29,11 +29,6 @@ std::string identify_disk(std::filesystem::path path) {
   return std::filesystem::exists(block / "partition", error) ? block.parent_path() : block;
 }
 
-std::filesystem::path own_program() {
-  std::error_code ignored;  // Without this path, starting a script fails with a message.
-  return std::filesystem::read_symlink("/proc/self/exe", ignored);
-}
-
 struct DataOptions {
   std::filesystem::path file;
   std::filesystem::path folder;
@@ -107,6 +102,11 @@ task::Task<Exit> list_lost_periods(Context context) {
 }
 
 }  // namespace
+
+std::filesystem::path own_program() {
+  std::error_code ignored;  // Without this path, starting a script fails with a message.
+  return std::filesystem::read_symlink("/proc/self/exe", ignored);
+}
 
 Exit run_deploy_script(const std::string& name, std::vector<std::string> words, Printer& printer) {
   const auto script = own_program().parent_path().parent_path() / "share/cohort/deploy" / name;

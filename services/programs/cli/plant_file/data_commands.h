@@ -8,6 +8,9 @@ namespace cohort::cli {
 /// Adds backup, restore, reset, accept-loss, install and lost-periods.
 void add_plant_data_commands(CLI::App& plant, Invocation& invocation);
 
+/// Returns the path of this executable.
+std::filesystem::path own_program();
+
 /// Replaces this process with a Python script from the folder deploy. Returns only if that fails.
 Exit run_deploy_script(const std::string& name, std::vector<std::string> words, Printer& printer);
 

@@ -23,7 +23,7 @@ void validate_fab_source(const CLI::App& command) {
   }
   if (chosen != "--live") return;
   for (const char* const other :
-       {"--rule", "--rules", "--scrap", "--all-groups", "--report", "--tables", "--threads",
+       {"--rule", "--list-rules", "--scrap", "--all-groups", "--html", "--tables", "--threads",
         "--first-seed", "--warm-up", "--write-plant", "--distribute", "--capacity", "--curve",
         "--next-tool"}) {
     if (command.count(other) > 0) throw CLI::ExcludesError(chosen, other);
@@ -101,7 +101,7 @@ void validate_question(const CLI::App& command) {
   for (const std::string question : {"--capacity", "--next-tool", "--curve"}) {
     if (command.count(question) == 0) continue;
     for (const char* const other :
-         {"--next-tool", "--curve", "--compare", "--write-plant", "--rules"}) {
+         {"--next-tool", "--curve", "--compare", "--write-plant", "--list-rules"}) {
       if (other != question && command.count(other) > 0) throw CLI::ExcludesError(question, other);
     }
   }
@@ -110,15 +110,15 @@ void validate_question(const CLI::App& command) {
 void add_option_rules(const CLI::App& command, Invocation& invocation) {
   OptionRules rules(command, invocation);
   for (const char* const option : {"PLANT", "--smt2020", "--sheets", "--with", "--write-plant"}) {
-    rules.ignored_with(option, "--rules");
+    rules.ignored_with(option, "--list-rules");
   }
   for (const char* const option :
-       {"--days", "--weeks", "--rule", "--compare", "--report", "--tables"}) {
-    rules.ignored_with(option, "--rules").ignored_with(option, "--write-plant");
+       {"--days", "--weeks", "--rule", "--compare", "--html", "--tables"}) {
+    rules.ignored_with(option, "--list-rules").ignored_with(option, "--write-plant");
   }
   for (const char* const option : {"--warm-up", "--seeds", "--first-seed", "--scrap", "--threads",
                                    "--distribute", "--all-groups"}) {
-    for (const char* const mode : {"--rules", "--write-plant", "--capacity"}) {
+    for (const char* const mode : {"--list-rules", "--write-plant", "--capacity"}) {
       rules.ignored_with(option, mode);
     }
   }
@@ -165,7 +165,8 @@ void add_rules(CLI::App* command, const std::shared_ptr<SimulateOptions>& option
                    "dispatch rule, such as fifo, planned-clock or atcs:k=3+mbs:lots=4 (default: "
                    "the fab's own rule)")
       ->type_name("RULE");
-  command->add_flag("--rules", options->lists_rules, "list the rules and their parameters");
+  command->add_flag("--list-rules,--rules", options->lists_rules,
+                    "list the rules and their parameters");
   command
       ->add_option("--compare", options->compared,
                    "compare these rules against the first, using the same random seeds")
@@ -189,7 +190,8 @@ void add_simulate_command(CLI::App& app, Invocation& invocation, PlantSimulation
   add_rules(command, options);
   command->add_flag("--all-groups", options->all_groups, "list every tool group");
   command
-      ->add_option("--report", options->files.page, "write an HTML report with charts to this file")
+      ->add_option("--html,--report", options->files.page,
+                   "write an HTML report with charts to this file")
       ->type_name("FILE.html");
   command
       ->add_option("--tables", options->files.tables,

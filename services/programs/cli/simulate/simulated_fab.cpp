@@ -166,9 +166,10 @@ Result<SimulatedFab> read_tables(const FabSource& source) {
 Result<SimulatedFab> read_simulated_fab(const FabSource& source) {
   if (!source.sheets.empty() || !source.smt2020.empty()) return read_tables(source);
   auto simulated = read_plant(source.plant);
-  if (!simulated && (has_workbook_name(source.plant) || source.plant.extension() == ".csv"))
-    simulated.error().text +=
-        "\nfor a workbook or a folder of CSV files, use cohort simulate --sheets";
+  std::error_code ignored;
+  if (!simulated && (has_workbook_name(source.plant) || source.plant.extension() == ".csv" ||
+                     std::filesystem::is_directory(source.plant, ignored)))
+    simulated.error().text += "\nfor a workbook or a folder of CSV files, use --sheets";
   return simulated;
 }
 

@@ -42,7 +42,7 @@ std::string describe_data_loss(const std::string& group, const LostLogs& lost,
 std::string format_recover_command(const std::string& group, const LostLogs& lost,
                                    const config::PlantFile& plant) {
   const std::string site = lost.from ? " --site " + site_text(*lost.from, plant) : "";
-  return "cohort" + site + " logs force-recover " + group + " --confirm";
+  return "cohort" + site + " logs force-recover " + group + " --yes";
 }
 
 // ---- Listing
@@ -161,7 +161,7 @@ void add_log_commands(CLI::App& app, Invocation& invocation) {
   recover->alias("go-on");
   recover->add_option("GROUP", recover.options.group, "group name (see cohort logs)")->required();
   recover
-      ->add_flag("--confirm,--i-know", recover.options.confirmed,
+      ->add_flag("--yes,--confirm,--i-know", recover.options.confirmed,
                  "confirm that updates stored only in the missing logs will be lost")
       ->required();
 }

@@ -87,7 +87,7 @@ void print_awaited(const Context& context, const Message& answer) {
   }
   if (awaited.empty()) return;
   context.line("if these sites cannot be recovered, continue without their data: cohort --site " +
-               context.host().site().name + " sites force-form --confirm --reason TEXT");
+               context.host().site().name + " sites force-form --yes --reason TEXT");
 }
 
 task::Task<Exit> show_sites(Context context) {
@@ -290,7 +290,7 @@ void add_changes(CLI::App& sites, Invocation& invocation) {
                   "Form a site view without a quorum, when the missing sites are permanently lost",
                   force_form, {.changes = true, .unserved = true});
   forced
-      ->add_flag("--confirm,--i-know", forced.options.known,
+      ->add_flag("--yes,--confirm,--i-know", forced.options.known,
                  "accept the risk of split brain: if the missing sites are still running, both "
                  "parts of the plant act independently until they reconnect")
       ->required();
@@ -313,7 +313,7 @@ void add_site_commands(CLI::App& app, Invocation& invocation) {
   add_changes(*sites, invocation);
   add_disk_command(*sites, invocation);
 
-  CLI::App* settings = app.add_subcommand("settings", "Show or change the plant's timers");
+  CLI::App* settings = app.add_subcommand("settings", "List or change the plant's timers");
   settings->callback([&invocation, settings] {
     if (settings->get_subcommands().empty()) invocation.run = show_settings;
   });

@@ -1,0 +1,175 @@
+// Goal: `cohort` suggests the names of lots and tools, completes its commands in Bash, and in
+//   edition 2027 asks a user at a terminal before an irreversible command.
+// Method: the real programs and a real plant; a pseudo-terminal stands for the user.
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <QtTest>
+#include <array>
+#include <cstdlib>
+#include <memory>
+
+#include "lab/service_plant.h"
+
+using namespace cohort;
+
+class TstCliGuidance : public QObject {
+  Q_OBJECT
+
+  /// Writes the edition into the plant file, where `cohort` reads it.
+  void set_edition(bool is_latest) {
+    QByteArray text = plant_text_;
+    if (is_latest) text.replace("[plant]\n", "[plant]\nedition = 2027\n");
+    plant_->write_file("plant.toml", text.toStdString());
+  }
+
+  /// Runs `cohort` with a terminal as its input, on which `answer` has been typed. `errors` of the
+  /// result has what the command wrote to standard error.
+  lab::CommandResult run_at_terminal(const QString& line, const QByteArray& answer,
+                                     bool captures_errors = false) {
+    const int master = ::posix_openpt(O_RDWR | O_NOCTTY | O_NONBLOCK);
+    if (master < 0 || ::grantpt(master) != 0 || ::unlockpt(master) != 0) qFatal("no terminal");
+    const QString device = ::ptsname(master);
+    const int slave = ::open(qPrintable(device), O_RDWR | O_NOCTTY);
+    if (::write(master, answer.data(), static_cast<std::size_t>(answer.size())) != answer.size())
+      qFatal("cannot type");
+    QProcess command;
+    command.setStandardInputFile(device);
+    if (!captures_errors) command.setStandardErrorFile(device);
+    command.start(lab::program_path("cohort"),
+                  QStringList{"--config", plant_->file().c_str()} + line.split(' '));
+    lab::CommandResult result;
+    if (command.waitForFinished()) result.exit_code = command.exitCode();
+    result.output = command.readAllStandardOutput();
+    std::array<char, 4096> buffer{};
+    for (ssize_t size = 0; (size = ::read(master, buffer.data(), buffer.size())) > 0;)
+      result.errors.append(buffer.data(), size);
+    ::close(slave);
+    ::close(master);
+    return result;
+  }
+
+  void start_idle_lot(const QString& lot) {
+    plant_->command({"lots", "start", "A", "--lot", lot, "--wafers", "4"});
+  }
+  bool is_open(const QString& lot) {
+    return plant_->command({"lots"}).contains("\n" + lot.toUtf8() + " ");
+  }
+
+  std::unique_ptr<lab::ServicePlant> plant_;
+  QByteArray plant_text_;
+
+ private slots:
+  void initTestCase() {
+    const lab::LabFab fab{R"(
+[[stations]]
+name = "WET-1"
+family = "wet"
+manual = true
+[fab]
+transport = "manual"
+families = [{ name = "wet", kind = "process" }]
+recipes = [{ name = "clean", family = "wet", minutes = 5 }]
+routes = [{ name = "main", steps = ["clean"] }]
+products = [{ name = "A", route = "main" }]
+)",
+                          {}};
+    plant_ = std::make_unique<lab::ServicePlant>("", std::vector<std::string>{"scheduling"}, fab);
+    QFile file(plant_->file().c_str());
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    plant_text_ = file.readAll();
+    QVERIFY(
+        lab::until([this] { return plant_->succeeds({"lots", "start", "A", "--lot", "D-103"}); }));
+  }
+  void cleanupTestCase() { plant_.reset(); }
+
+  void mistypedName_getsASuggestion_data() {
+    QTest::addColumn<QString>("line");
+    QTest::addColumn<QByteArray>("hint");
+    const auto row = [](const char* line, const char* hint) {
+      QTest::newRow(line) << line << QByteArray(hint);
+    };
+    row("lots show D-130", "did you mean D-103?");
+    row("lots hold D-13 --reason r", "did you mean D-103?");
+    row("lots certificate D-104", "did you mean D-103?");
+    row("lots track-in D-103 --station WTE-1 --step 1", "did you mean WET-1?");
+    row("stations queue WET-2", "did you mean WET-1?");
+    row("stations jobs --station WET-2", "did you mean WET-1?");
+    row("recipes compare WET-2", "did you mean WET-1?");
+    row("tool check WET-2", "did you mean WET-1?");
+    row("lots --state hold", "did you mean held?");
+    row("lots release D-103", "use: cohort lots release-hold D-103");
+    row("plant convert . --output line.toml", "use --sheets");
+  }
+  void mistypedName_getsASuggestion() {
+    QFETCH(QString, line);
+    QFETCH(QByteArray, hint);
+    const lab::CommandResult result = plant_->run(line.split(' '));
+    QVERIFY(result.exit_code > 0);
+    QVERIFY2(result.errors.contains(hint), result.errors.constData());
+  }
+
+  void suggestion_isOmittedForKnownNamesAndJson() {
+    QCOMPARE(plant_->run({"lots", "release-hold", "D-103"}).errors.count('\n'), 1);
+    QVERIFY(plant_->run({"--json", "lots", "show", "D-130"}).errors.endsWith("}\n"));
+  }
+
+  void scrap_atATerminal_isPreviewedAndNeedsYes() {
+    set_edition(true);
+    start_idle_lot("ASKED");
+    const auto refused = run_at_terminal("lots scrap ASKED --reason r", "no\n");
+    QCOMPARE(refused.exit_code, 1);
+    QVERIFY2(refused.errors.contains("cannot be undone. Type yes"), refused.errors.constData());
+    QVERIFY2(refused.output.contains("4 wafers") && !refused.output.contains("--expect"),
+             refused.output.constData());
+    QCOMPARE(run_at_terminal("lots scrap ASKED --reason r", "\x04").exit_code, 1);
+    QVERIFY(is_open("ASKED"));
+    const auto confirmed = run_at_terminal("--json lots scrap ASKED --reason r", "yes\n");
+    QCOMPARE(confirmed.exit_code, 0);
+    QCOMPARE(confirmed.output.count('\n'), 1);
+    QVERIFY(!is_open("ASKED"));
+  }
+
+  void question_isAskedOnlyIfTheCommandWouldBeIrreversible() {
+    set_edition(true);
+    const auto asks = [this](const QString& line) {
+      return run_at_terminal(line, "no\n").errors.contains("Type yes");
+    };
+    QVERIFY(asks("lots cancel D-103 --reason r"));
+    QVERIFY(asks("users remove operator1"));
+    QVERIFY(asks("sites disk s1 --new --reason r"));
+    QVERIFY(!asks("sites disk s1"));
+    QVERIFY(!asks("lots cancel D-103 --reason r --dry-run"));
+    QVERIFY(!asks("lots cancel UNKNOWN --reason r"));
+    QVERIFY(!asks("lots comment D-103 text"));
+  }
+
+  void scrap_withYesOrInAScriptOrAnOlderEdition_doesNotAsk() {
+    set_edition(true);
+    for (const char* lot : {"YES", "SCRIPT", "CAPTURED", "OLD"}) start_idle_lot(lot);
+    QCOMPARE(run_at_terminal("lots scrap YES --reason r --yes", "no\n").exit_code, 0);
+    QCOMPARE(plant_->run({"lots", "scrap", "SCRIPT", "--reason", "r"}).exit_code, 0);
+    QCOMPARE(run_at_terminal("lots scrap CAPTURED --reason r", "no\n", true).exit_code, 0);
+    set_edition(false);
+    QCOMPARE(run_at_terminal("lots scrap OLD --reason r", "no\n").exit_code, 0);
+  }
+
+  void completion_offersOnlyStandardSpellings() {
+    QProcess bash;
+    bash.start("bash", {"-c", R"(source <("$0" completion)
+COMP_WORDS=(cohort lots re) COMP_CWORD=2; _cohort cohort re; echo "${COMPREPLY[@]}"
+COMP_WORDS=(cohort lots ship --) COMP_CWORD=3; _cohort cohort --; echo "${COMPREPLY[@]}")",
+                        lab::program_path("cohort")});
+    QVERIFY(bash.waitForFinished());
+    const QByteArray words = bash.readAllStandardOutput();
+    QVERIFY2(words.startsWith("release-hold resolve rework\n"), words.constData());
+    QVERIFY2(words.contains("--recipient") && !words.contains("--to "), words.constData());
+  }
+
+  void checker_withoutArguments_exitsWith2() {
+    QCOMPARE(QProcess::execute(lab::program_path("cohort-check"), {}), 2);
+  }
+};
+
+QTEST_GUILESS_MAIN(TstCliGuidance)
+#include "tst_cli_guidance.moc"
