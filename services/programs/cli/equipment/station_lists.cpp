@@ -103,6 +103,11 @@ void print_station_detail(const Context& context, const StationDetail& station) 
   context.line(as_of_text(station.plant_time_ms));
 }
 
+task::Task<Exit> list_jobs(Context context, scheduling::Orders::Question question) {
+  co_await respell(context, services::catalog::Target::kStation, &question.station);
+  co_return co_await show_page<scheduling::Orders, print_job_page>(context, std::move(question));
+}
+
 task::Task<Exit> show_station_detail(Context context, StationDetail::Question question) {
   co_await respell(context, services::catalog::Target::kStation, &question.station);
   co_return co_await show<StationDetail>(context, std::move(question), print_station_detail);
@@ -160,9 +165,8 @@ void add_station_lists(CLI::App& stations, Invocation& invocation) {
                   "Show a station's setup, PM counters and qualifications", show_station_detail);
   detail->add_option("STATION", detail.options.station, "station name")->required();
 
-  const auto jobs =
-      add_command(stations, invocation, "jobs", "List the outstanding jobs, oldest first",
-                  show_page<scheduling::Orders, print_job_page>);
+  const auto jobs = add_command(stations, invocation, "jobs",
+                                "List the outstanding jobs, oldest first", list_jobs);
   add_filter_option(*jobs.app, "--station", jobs.options.station, "only jobs of this station");
   add_filter_option(*jobs.app, "--family", jobs.options.family, "only jobs of this family");
   add_filter_option(*jobs.app, "--kind", jobs.options.kind, "step, or move for transfers");
