@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <optional>
+#include <utility>
 
 namespace cohort::config {
 
@@ -105,7 +106,7 @@ std::string describe_choice(const CLI::App& group) {
 
 void add_help_row(std::vector<HelpSection>& sections, const std::string& title, HelpRow row) {
   auto section = std::ranges::find(sections, title, &HelpSection::title);
-  if (section == sections.end()) section = sections.insert(section, {title});
+  if (section == sections.end()) section = sections.insert(section, HelpSection{title});
   section->rows.push_back(std::move(row));
 }
 
@@ -163,8 +164,10 @@ std::string format_sections(const std::vector<HelpSection>& sections) {
       std::string line = fmt::format("  {:{}} ", row.label, label_width);
       bool is_full = row.label.size() > label_width;
       for (const std::string& word : CLI::detail::split(row.text, ' ')) {
-        if (std::exchange(is_full, false) || line.size() + 1 + word.size() > kHelpWidth)
-          text += CLI::detail::rtrim(line) + "\n", line.assign(indent, ' ');
+        if (std::exchange(is_full, false) || line.size() + 1 + word.size() > kHelpWidth) {
+          text += CLI::detail::rtrim(line) + "\n";
+          line.assign(indent, ' ');
+        }
         line += " " + word;
       }
       text += CLI::detail::rtrim(line) + "\n";

@@ -13,6 +13,29 @@
 
 using namespace cohort;
 
+namespace {
+
+constexpr const char* kManualFab = R"(
+[[stations]]
+name = "WET-1"
+family = "wet"
+manual = true
+[fab]
+transport = "manual"
+families = [{ name = "wet", kind = "process" }]
+recipes = [{ name = "clean", family = "wet", minutes = 5 }]
+routes = [{ name = "main", steps = ["clean"] }]
+products = [{ name = "A", route = "main" }]
+)";
+
+constexpr const char* kCompletionScript = R"(
+source <("$0" completion)
+COMP_WORDS=(cohort lots re) COMP_CWORD=2; _cohort cohort re; echo "${COMPREPLY[@]}"
+COMP_WORDS=(cohort lots ship --) COMP_CWORD=3; _cohort cohort --; echo "${COMPREPLY[@]}"
+)";
+
+}  // namespace
+
 class TstCliGuidance : public QObject {
   Q_OBJECT
 
@@ -61,19 +84,7 @@ class TstCliGuidance : public QObject {
 
  private slots:
   void initTestCase() {
-    const lab::LabFab fab{R"(
-[[stations]]
-name = "WET-1"
-family = "wet"
-manual = true
-[fab]
-transport = "manual"
-families = [{ name = "wet", kind = "process" }]
-recipes = [{ name = "clean", family = "wet", minutes = 5 }]
-routes = [{ name = "main", steps = ["clean"] }]
-products = [{ name = "A", route = "main" }]
-)",
-                          {}};
+    const lab::LabFab fab{kManualFab, {}};
     plant_ = std::make_unique<lab::ServicePlant>("", std::vector<std::string>{"scheduling"}, fab);
     QFile file(plant_->file().c_str());
     QVERIFY(file.open(QIODevice::ReadOnly));
@@ -156,10 +167,7 @@ products = [{ name = "A", route = "main" }]
 
   void completion_offersOnlyStandardSpellings() {
     QProcess bash;
-    bash.start("bash", {"-c", R"(source <("$0" completion)
-COMP_WORDS=(cohort lots re) COMP_CWORD=2; _cohort cohort re; echo "${COMPREPLY[@]}"
-COMP_WORDS=(cohort lots ship --) COMP_CWORD=3; _cohort cohort --; echo "${COMPREPLY[@]}")",
-                        lab::program_path("cohort")});
+    bash.start("bash", {"-c", kCompletionScript, lab::program_path("cohort")});
     QVERIFY(bash.waitForFinished());
     const QByteArray words = bash.readAllStandardOutput();
     QVERIFY2(words.startsWith("release-hold resolve rework\n"), words.constData());

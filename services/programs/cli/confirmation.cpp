@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 
 #include "platform/base/editions.h"
 #include "platform/config/help_text.h"

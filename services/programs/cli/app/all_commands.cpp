@@ -24,7 +24,7 @@ void add_program_commands(CLI::App& app, Invocation& invocation) {
   completion->footer("To use it, add this line to ~/.bashrc: source <(cohort completion)");
   completion->callback([&invocation] {
     invocation.offline = [](const Invocation&, Printer& printer) {
-      return run_deploy_script("packaging/completion.py", {own_program()}, printer);
+      return run_deploy_script("packaging/completion.py", {own_program().string()}, printer);
     };
   });
 }
