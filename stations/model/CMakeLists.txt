@@ -4,7 +4,7 @@ cohort_add_library(plant_model LAYER plant_model
     equipment_kind.cpp equipment_kind.h equipment_tables.cpp equipment_tables.h fault_text.h level5_step_matching.cpp limits.h lot_draws.h
     materials.h model_differences.cpp model_differences.h model_settings.cpp model_settings.h model_size.cpp moved_rules.cpp
     moved_rules.h passage.cpp passage.h plant_clock.h plant_model.cpp plant_model.h plant_time.h ports.h process_rules.h
-    recipe_text.cpp recipe_text.h rule_limits.h similar_names.h station_model.cpp station_model.h step_matching.cpp
+    recipe_text.cpp recipe_text.h rule_limits.h station_model.cpp station_model.h step_matching.cpp
     step_matching.h way.cpp way.h
     CUT staffing.cpp staffing.h work_calendar.cpp work_calendar.h working_hours.h
   DEPS base

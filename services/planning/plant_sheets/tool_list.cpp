@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
+#include "platform/base/similar_names.h"
 #include "services/planning/plant_sheets/calendar_sheet.h"
 #include "stations/model/check.h"
 #include "stations/model/limits.h"
-#include "stations/model/similar_names.h"
 
 namespace cohort::services::sheets {
 namespace {
@@ -217,7 +217,7 @@ ToolSet ToolList::resolve(const FlowSheet& sheet, const table::Row& row) {
       sheet.error(row, Column::kTool,
                   fmt::format("a plant has at most {} tools", stations::limits::kStations));
     } else if (const std::string similar =
-                   stations::find_similar_name(listed_, to_valid_name(part, NameStyle::kTool));
+                   find_similar_name(listed_, to_valid_name(part, NameStyle::kTool));
                !similar.empty()) {
       sheet.error(
           row, Column::kTool,

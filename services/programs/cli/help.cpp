@@ -7,10 +7,10 @@
 #include <algorithm>
 #include <map>
 
+#include "platform/base/similar_names.h"
 #include "platform/config/help_text.h"
 #include "services/programs/cli/examples.h"
 #include "services/programs/cli/printer.h"
-#include "stations/model/similar_names.h"
 
 namespace cohort::cli {
 namespace {
@@ -113,7 +113,7 @@ NamedCommand find_named_command(const CLI::App& parent, const std::vector<std::s
 
 /// Returns the name that is closest to `typed`, or else the first one that starts with it.
 std::string find_meant_name(const std::vector<std::string>& names, const std::string& typed) {
-  const std::string similar = stations::find_similar_name(names, typed);
+  const std::string similar = find_similar_name(names, typed);
   const auto completes = [&typed](const std::string& name) { return name.starts_with(typed); };
   const auto completed = std::ranges::find_if(names, completes);
   const bool is_abbreviation = typed.size() > 2 && completed != names.end();

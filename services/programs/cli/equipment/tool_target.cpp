@@ -6,11 +6,11 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "platform/base/similar_names.h"
 #include "platform/wire/message.h"
 #include "services/programs/cli/commands.h"
 #include "services/programs/cli/option_rules.h"
 #include "stations/config/fab_file.h"
-#include "stations/model/similar_names.h"
 
 namespace cohort::cli {
 namespace {
@@ -28,7 +28,7 @@ Result<ToolTarget> station_target(const std::string& name, const Invocation& par
   if (station == nullptr) {
     std::string names;
     for (const config::Station& each : fab->plant.stations) names += " " + each.name;
-    const std::string similar = stations::find_similar_name(fab->plant.stations, name);
+    const std::string similar = find_similar_name(fab->plant.stations, name);
     return make_error(
         Errc::kInvalidArgument,
         fmt::format("{} has no station '{}'; {}", parsed.config.string(), name,

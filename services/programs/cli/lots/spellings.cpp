@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <ranges>
 
+#include "platform/base/similar_names.h"
 #include "services/catalog/causes.h"
 #include "services/clients/scheduling/api.h"
 #include "services/clients/scheduling/trace/api.h"
@@ -12,7 +13,6 @@
 #include "services/planning/plant_sheets/romanize.h"
 #include "services/programs/cli/wip/wip_sheet.h"
 #include "services/programs/cli/words.h"
-#include "stations/model/similar_names.h"
 
 namespace cohort::cli {
 namespace {
@@ -56,7 +56,7 @@ ResolvedName match_spelling(const std::vector<std::string>& known, const std::st
   if (equal.size() == 1) return {equal.front()};
   if (!equal.empty()) similar = equal;
   const std::string closest =
-      stations::find_similar_name(known, sheets::to_valid_name(typed, sheets::NameStyle::kLabel));
+      find_similar_name(known, sheets::to_valid_name(typed, sheets::NameStyle::kLabel));
   if (similar.empty() && !closest.empty()) similar = {closest};
   if (!similar.empty()) return {typed, "did you mean " + sheets::format_some(similar, 5) + "?"};
   if (known.empty()) return {typed};
@@ -101,7 +101,7 @@ task::Task<std::string> suggest_lot(Context context, std::string typed) {
   names.reserve(answer->lots.size());
   // If several names are equally close, prefer the newest lot.
   for (const auto& row : answer->lots | std::views::reverse) names.push_back(row.lot);
-  co_return format_suggestion(stations::find_similar_name(names, hyphenate_id(typed)));
+  co_return format_suggestion(find_similar_name(names, hyphenate_id(typed)));
 }
 
 /// `lots release` is the released name of `lots start`, and easily mistaken for `release-hold`.
@@ -124,7 +124,7 @@ task::Task<std::string> suggest_value(Context context, std::string command, std:
   if (option == "LOT" || option == "MORE_LOTS" || option == "--lot" || option == "--into")
     co_return co_await suggest_lot(context, typed);
   if (option == "--state" && command == "cohort lots list") {
-    const std::string state = stations::find_similar_name(words(dispatch::LotState()), typed);
+    const std::string state = find_similar_name(words(dispatch::LotState()), typed);
     co_return state == typed ? "" : format_suggestion(state);
   }
   // The history also has the stations and recipes of imported logs, which the model lacks.

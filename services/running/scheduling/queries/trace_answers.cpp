@@ -13,12 +13,12 @@
 #include <utility>
 
 #include "platform/base/instrument.h"
+#include "platform/base/similar_names.h"
 #include "services/clients/scheduling/records/api.h"
 #include "services/plant_book/rules/permits.h"
 #include "services/plant_book/rules/wafers.h"
 #include "services/running/scheduling/queries/job_matcher.h"
 #include "services/running/scheduling/storage/wafer_history.h"
-#include "stations/model/similar_names.h"
 
 namespace cohort::services::scheduling {
 namespace {
@@ -339,7 +339,7 @@ class PageTracer {
 
 /// Returns a text such as " (did you mean ETC1?)", or an empty string if no name is similar.
 std::string suggest_name(const auto& objects, const std::string& typed) {
-  const std::string best = stations::find_similar_name(objects, typed);
+  const std::string best = find_similar_name(objects, typed);
   return best.empty() ? best : fmt::format(" (did you mean {}?)", best);
 }
 

@@ -1,4 +1,4 @@
-/// Finds the name that a misspelled one was probably meant to be.
+/// Finds the name that a misspelled one was probably meant to be. Not part of the stable interface.
 #pragma once
 
 #include <algorithm>
@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-namespace cohort::stations {
+namespace cohort {
 
 /// Returns the number of characters that must be inserted, deleted, replaced or swapped with a
 /// neighbour, ignoring case.
@@ -52,4 +52,4 @@ std::string find_similar_name(const auto& candidates, std::string_view typed) {
   return std::string(best);
 }
 
-}  // namespace cohort::stations
+}  // namespace cohort
