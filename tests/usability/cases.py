@@ -91,7 +91,7 @@ ARGUMENT_CASES = {
     "cohort simulate --starts": [Case("cohort --config {plant} simulate --live --starts {path}")],
     "cohort simulate --tables": [Case(SIMULATE + " --tables {path}", OUTPUT_FOLDER, 1)],
     "cohort simulate --write-plant": [Case(SIMULATE + " --write-plant {path}", OUTPUT, 1)],
-    "cohort-check files": [Case("cohort-check {path}", HISTORY)],
+    "cohort-check FILE": [Case("cohort-check {path}", HISTORY)],
     "cohort-console --demo": [Case("cohort-console --demo {path}", INPUT | {"binary": r"line 1: \w"})],
     "cohort-console --record": [Case("cohort-console --config {plant} --record {path}", OUTPUT)],
     "cohort-console --tour": [Case("cohort-console --demo three-sites --tour {path}", OUTPUT_FOLDER)],

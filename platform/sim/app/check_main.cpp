@@ -17,7 +17,7 @@ int main(int argc, char** argv) {
   cohort::config::add_program_flags(app, "cohort-check");
   std::vector<std::string> files;
   bool as_json = false;
-  app.add_option("files", files, "history files, checked together as one run")
+  app.add_option("FILE", files, "history files, checked together as one run")
       ->type_name("FILE")
       ->required();
   app.add_flag("--json", as_json, "print the result as JSON");

@@ -129,9 +129,9 @@ std::string suggest_command(const CLI::App& parent, const std::string& typed) {
     if (const CLI::App* const inner = find_subcommand(*command, typed))
       nested.push_back(command_path(*inner));
   }
-  if (nested.size() == 1) return nested.front();
   const std::string meant = find_meant_name(names, typed);
-  if (!meant.empty()) return command_path(parent) + " " + meant;
+  if (!meant.empty() && (nested.empty() || edit_distance(typed, meant) <= 1))
+    return command_path(parent) + " " + meant;
   return fmt::format("{}", fmt::join(nested, " or "));
 }
 

@@ -174,7 +174,9 @@ void check_station_state(const Arguments& arguments) {
 }
 
 void accept_shelving_length(CLI::App& command, const std::shared_ptr<Arguments>&) {
-  command.get_option("--for")->type_name("LENGTH")->transform(to_whole_minutes);
+  CLI::Option* const option = command.get_option("--for");
+  option->description(option->get_description() + ", or with units such as 2h");
+  option->type_name("LENGTH")->transform(to_whole_minutes);
 }
 
 constexpr Refinement kRefinements[] = {
