@@ -131,8 +131,9 @@ class TstCliGuidance : public QObject {
     const auto refused = run_at_terminal("lots scrap ASKED --reason r", "no\n");
     QCOMPARE(refused.exit_code, 1);
     QVERIFY2(refused.errors.contains("cannot be undone. Type yes"), refused.errors.constData());
-    QVERIFY2(refused.output.contains("4 wafers") && !refused.output.contains("--expect"),
-             refused.output.constData());
+    QVERIFY2(
+        refused.output.contains("ASKED will be closed") && !refused.output.contains("--expect"),
+        refused.output.constData());
     QCOMPARE(run_at_terminal("lots scrap ASKED --reason r", "\x04").exit_code, 1);
     QVERIFY(is_open("ASKED"));
     const auto confirmed = run_at_terminal("--json lots scrap ASKED --reason r", "yes\n");
