@@ -62,7 +62,8 @@ def limits(takes):
 def narrower(was, now):
     """Describes how an option has become more restrictive, or returns an empty string."""
     def takes_value(text):
-        return bool(re.sub(r"\(Env:\w+\)|REQUIRED|(Needs|Excludes|Spellings):.*", "", text).strip())
+        # A recorded flag with long names is followed by its description, which starts in lower case.
+        return bool(re.sub(r"^[a-z].*|\(Env:\w+\)|REQUIRED|(Needs|Excludes|Spellings):.*", "", text).strip())
     if takes_value(was) != takes_value(now):
         return "it takes a value now" if takes_value(now) else "it takes no value any more"
     if choices(now) and not choices(was) <= choices(now):
