@@ -27,7 +27,7 @@ cohort_add_test(tst_simulate_command LABEL lab SOURCES tst_simulate_command.cpp 
 add_dependencies(tst_simulate_command cohort cohort-plan)
 
 cohort_add_test(tst_cli_guidance LABEL lab SOURCES tst_cli_guidance.cpp DEPS lab_plant TIMEOUT 240)
-add_dependencies(tst_cli_guidance cohort cohortd cohort-scheduling cohort-check)
+add_dependencies(tst_cli_guidance cohort cohortd cohort-scheduling cohort-sensors cohort-check)
 
 # Plants in network namespaces of their own, and what breaks them (tests/README.md).
 function(cohort_add_lab_program name)

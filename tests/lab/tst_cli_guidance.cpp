@@ -85,7 +85,8 @@ class TstCliGuidance : public QObject {
  private slots:
   void initTestCase() {
     const lab::LabFab fab{kManualFab, {}};
-    plant_ = std::make_unique<lab::ServicePlant>("", std::vector<std::string>{"scheduling"}, fab);
+    plant_ = std::make_unique<lab::ServicePlant>(
+        "", std::vector<std::string>{"scheduling", "sensors"}, fab);
     QFile file(plant_->file().c_str());
     QVERIFY(file.open(QIODevice::ReadOnly));
     plant_text_ = file.readAll();
@@ -107,6 +108,7 @@ class TstCliGuidance : public QObject {
     row("stations queue WET-2", "did you mean WET-1?");
     row("stations jobs --station WET-2", "did you mean WET-1?");
     row("recipes compare WET-2", "did you mean WET-1?");
+    row("history runs --station WET-2", "did you mean WET-1?");
     row("tool check WET-2", "did you mean WET-1?");
     row("lots --state hold", "did you mean held?");
     row("lots release D-103", "use: cohort lots release-hold D-103");

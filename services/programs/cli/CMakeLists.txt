@@ -71,7 +71,7 @@ cohort_add_library(cli LAYER services_cli COLD
     history/stay_search.h history/store_comparison.cpp history/store_comparison.h lots/eta_command.cpp lots/import_command.cpp
     lots/lot_commands.cpp lots/lot_compare_command.cpp lots/lot_comparison.cpp lots/lot_comparison.h lots/lot_history.cpp
     lots/lot_history.h lots/lot_lookup.cpp lots/lot_lookup.h lots/material_commands.cpp lots/next_step.cpp lots/next_step.h
-    lots/scheduling_calls.cpp lots/scheduling_calls.h lots/spellings.cpp lots/spellings.h lots/trace_command.cpp
+    lots/scheduling_calls.cpp lots/scheduling_calls.h spellings.cpp spellings.h lots/trace_command.cpp
     lots/transport_commands.cpp lots/traveler_commands.cpp plant_file/data_commands.cpp plant_file/data_commands.h
     plant_file/plant_file_commands.cpp plant_file/plant_run_command.cpp
     plant_file/plant_run_command.h plant_file/plant_warnings.cpp plant_file/plant_warnings.h plant_file/sensor_checks.cpp

@@ -22,7 +22,7 @@
 #include "services/programs/cli/arguments.h"
 #include "services/programs/cli/certificate_report.h"
 #include "services/programs/cli/local_plant.h"
-#include "services/programs/cli/lots/spellings.h"
+#include "services/programs/cli/spellings.h"
 #include "services/programs/cli/words.h"
 
 namespace cohort::cli {

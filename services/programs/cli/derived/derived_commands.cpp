@@ -10,8 +10,8 @@
 #include "services/clients/commands/client.h"
 #include "services/programs/cli/arguments.h"
 #include "services/programs/cli/commands.h"
-#include "services/programs/cli/lots/spellings.h"
 #include "services/programs/cli/simulate/due_dates.h"
+#include "services/programs/cli/spellings.h"
 #include "services/programs/cli/words.h"
 #include "stations/model/limits.h"
 

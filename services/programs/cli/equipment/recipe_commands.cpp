@@ -11,8 +11,8 @@
 #include "services/programs/cli/derived/derived_commands.h"
 #include "services/programs/cli/equipment/recipe_comparison.h"
 #include "services/programs/cli/lots/scheduling_calls.h"
-#include "services/programs/cli/lots/spellings.h"
 #include "services/programs/cli/output_path.h"
+#include "services/programs/cli/spellings.h"
 #include "stations/model/recipe_text.h"
 
 namespace cohort::cli {

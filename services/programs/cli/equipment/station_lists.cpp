@@ -4,7 +4,7 @@
 
 #include "services/clients/scheduling/families/api.h"
 #include "services/programs/cli/lots/scheduling_calls.h"
-#include "services/programs/cli/lots/spellings.h"
+#include "services/programs/cli/spellings.h"
 
 namespace cohort::cli {
 

@@ -14,8 +14,8 @@
 #include "services/programs/cli/arguments.h"
 #include "services/programs/cli/derived/side_query.h"
 #include "services/programs/cli/lots/scheduling_calls.h"
-#include "services/programs/cli/lots/spellings.h"
 #include "services/programs/cli/show.h"
+#include "services/programs/cli/spellings.h"
 #include "stations/manual_request.h"
 
 namespace cohort::cli {

@@ -6,7 +6,7 @@
 #include "services/clients/scheduling/api.h"
 #include "services/programs/cli/command.h"
 #include "services/programs/cli/lots/scheduling_calls.h"
-#include "services/programs/cli/lots/spellings.h"
+#include "services/programs/cli/spellings.h"
 
 namespace cohort::cli {
 namespace {

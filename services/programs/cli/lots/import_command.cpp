@@ -12,7 +12,7 @@
 #include "services/programs/cli/arguments.h"
 #include "services/programs/cli/commands.h"
 #include "services/programs/cli/lots/scheduling_calls.h"
-#include "services/programs/cli/lots/spellings.h"
+#include "services/programs/cli/spellings.h"
 #include "services/programs/cli/wip/wip_sheet.h"
 
 namespace cohort::cli {

@@ -8,8 +8,8 @@
 #include "services/programs/cli/lots/lot_record_commands.h"
 #include "services/programs/cli/lots/next_step.h"
 #include "services/programs/cli/lots/scheduling_calls.h"
-#include "services/programs/cli/lots/spellings.h"
 #include "services/programs/cli/option_rules.h"
+#include "services/programs/cli/spellings.h"
 
 namespace cohort::cli {
 

@@ -10,13 +10,13 @@
 #include "services/programs/cli/arguments.h"
 #include "services/programs/cli/command.h"
 #include "services/programs/cli/lots/scheduling_calls.h"
-#include "services/programs/cli/lots/spellings.h"
 #include "services/programs/cli/output_path.h"
 #include "services/programs/cli/records/certificate.h"
 #include "services/programs/cli/records/period_report.h"
 #include "services/programs/cli/records/record_tables.h"
 #include "services/programs/cli/sheet_output.h"
 #include "services/programs/cli/simulate/progress_line.h"
+#include "services/programs/cli/spellings.h"
 
 namespace cohort::cli {
 namespace {

@@ -11,8 +11,8 @@
 #include "services/programs/cli/command.h"
 #include "services/programs/cli/commands.h"
 #include "services/programs/cli/lots/scheduling_calls.h"
-#include "services/programs/cli/lots/spellings.h"
 #include "services/programs/cli/option_rules.h"
+#include "services/programs/cli/spellings.h"
 
 namespace cohort::cli {
 namespace {

@@ -6,8 +6,8 @@
 #include "services/programs/cli/command.h"
 #include "services/programs/cli/commands.h"
 #include "services/programs/cli/lots/lot_lookup.h"
-#include "services/programs/cli/lots/spellings.h"
 #include "services/programs/cli/output_path.h"
+#include "services/programs/cli/spellings.h"
 
 namespace cohort::cli {
 namespace {

@@ -1,4 +1,4 @@
-#include "services/programs/cli/lots/spellings.h"
+#include "services/programs/cli/spellings.h"
 
 #include <fmt/format.h>
 
@@ -128,9 +128,13 @@ task::Task<std::string> suggest_value(Context context, std::string command, std:
     co_return state == typed ? "" : format_suggestion(state);
   }
   // The history also has the stations and recipes of imported logs, which the model lacks.
-  if (command.starts_with("cohort history") || command.starts_with("cohort charts")) co_return "";
-  if (option == "STATION" || option == "--station")
-    co_return co_await suggest_from_model(context, Target::kStation, typed);
+  const bool is_station = option == "STATION" || option == "--station";
+  if (command.starts_with("cohort history") || command.starts_with("cohort charts")) {
+    const std::string station = find_similar_name(context.plant().stations, typed);
+    const bool may_be_new = command.ends_with(" import") || command.ends_with(" add");
+    co_return is_station && !may_be_new && station != typed ? format_suggestion(station) : "";
+  }
+  if (is_station) co_return co_await suggest_from_model(context, Target::kStation, typed);
   if (option == "RECIPE" || option == "--recipe")
     co_return co_await suggest_from_model(context, Target::kRecipe, typed);
   co_return "";
