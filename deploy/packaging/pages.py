@@ -41,7 +41,6 @@ PAGES = {
     "docs/formats/simulation.md": "simulation-models.md",
     "docs/simulation.md": "simulation.md",
     "docs/formats/tables.md": "tables.md",
-    "docs/reference/commands.md": "commands.md",
     "docs/reference/causes.md": "causes.md",
     "docs/guide/command-line.md": "command-line.md",
     "docs/guide/console.md": "console.md",

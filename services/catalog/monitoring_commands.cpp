@@ -42,7 +42,7 @@ void describe_alarms(Table& table) {
        .effect = "The alarm will be hidden for this period, even if it is raised again.",
        .done = "shelved: {alarm}",
        .fields = {alarm, who,
-                  integer_field("minutes", "--minutes", "Duration (min)",
+                  integer_field("minutes", "--for,--minutes", "Duration (min)",
                                 "shelving duration in minutes (default 60)", kMaxShelveMinutes),
                   reason_field()},
        .console = Form::kCustom,
@@ -146,7 +146,7 @@ void describe_limits(Table& table) {
        .action = 45,
        .route = "sensors/{sensor}/limits",
        .operation = "setSensorLimits"});
-  // On the command line, this is `history limits --none`.
+  // On the command line, this is `history limits --clear`.
   table.push_back({.name = "history remove-limits",
                    .service = "sensors",
                    .message = "remove-limits",

@@ -26,7 +26,8 @@ cohort_add_library(log_files LAYER services_cli COLD
 
 # The parser and the parts that all commands share.
 cohort_add_library(cli_frame LAYER services_cli COLD
-  SOURCES command.cpp command.h commands.h context.h invocation.cpp invocation.h local_plant.cpp local_plant.h
+  SOURCES command.cpp command.h commands.h confirmation.cpp confirmation.h context.h examples.cpp examples.h help.cpp help.h
+    invocation.cpp invocation.h local_plant.cpp local_plant.h
     option_rules.cpp option_rules.h shared_option_rules.cpp shared_option_rules.h show.cpp show.h guard_note.h
   DEPS base config wire task client sensors catalog gate cli_words
   EXTERNAL fmt::fmt CLI11::CLI11)
@@ -70,7 +71,7 @@ cohort_add_library(cli LAYER services_cli COLD
     history/stay_search.h history/store_comparison.cpp history/store_comparison.h lots/eta_command.cpp lots/import_command.cpp
     lots/lot_commands.cpp lots/lot_compare_command.cpp lots/lot_comparison.cpp lots/lot_comparison.h lots/lot_history.cpp
     lots/lot_history.h lots/lot_lookup.cpp lots/lot_lookup.h lots/material_commands.cpp lots/next_step.cpp lots/next_step.h
-    lots/scheduling_calls.cpp lots/scheduling_calls.h lots/spellings.cpp lots/spellings.h lots/trace_command.cpp
+    lots/scheduling_calls.cpp lots/scheduling_calls.h spellings.cpp spellings.h lots/trace_command.cpp
     lots/transport_commands.cpp lots/traveler_commands.cpp plant_file/data_commands.cpp plant_file/data_commands.h
     plant_file/plant_file_commands.cpp plant_file/plant_run_command.cpp
     plant_file/plant_run_command.h plant_file/plant_warnings.cpp plant_file/plant_warnings.h plant_file/sensor_checks.cpp

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "services/clients/station_service/api.h"
+#include "services/programs/cli/arguments.h"
 #include "services/programs/cli/derived/derived_commands.h"
 #include "services/programs/cli/derived/side_query.h"
 #include "services/programs/cli/derived/tracking.h"
@@ -172,7 +173,14 @@ void check_station_state(const Arguments& arguments) {
   throw CLI::ValidationError("STATE", catalog::check_value(field, state).error().text);
 }
 
+void accept_shelving_length(CLI::App& command, const std::shared_ptr<Arguments>&) {
+  CLI::Option* const option = command.get_option("--for");
+  option->description(option->get_description() + ", or with units such as 2h");
+  option->type_name("LENGTH")->transform(to_whole_minutes);
+}
+
 constexpr Refinement kRefinements[] = {
+    {.command = "alarms shelve", .add_options = accept_shelving_length},
     {.command = "lots start-week", .run = plan_week},
     {.command = "lots change-route", .run = change_route},
     {.command = "lots edit-route", .run = run_with_notice},

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "platform/base/similar_names.h"
 #include "platform/wire/message.h"
 #include "services/programs/cli/commands.h"
 #include "services/programs/cli/option_rules.h"
@@ -27,8 +28,11 @@ Result<ToolTarget> station_target(const std::string& name, const Invocation& par
   if (station == nullptr) {
     std::string names;
     for (const config::Station& each : fab->plant.stations) names += " " + each.name;
-    return make_error(Errc::kInvalidArgument, fmt::format("{} has no station '{}'; available:{}",
-                                                          parsed.config.string(), name, names));
+    const std::string similar = find_similar_name(fab->plant.stations, name);
+    return make_error(
+        Errc::kInvalidArgument,
+        fmt::format("{} has no station '{}'; {}", parsed.config.string(), name,
+                    similar.empty() ? "available:" + names : "did you mean " + similar + "?"));
   }
   if (stations::is_manual(*station)) {
     return make_error(Errc::kInvalidArgument,
