@@ -114,7 +114,7 @@ class TstHeapTrim : public QObject {
     int trims = 0;
     HeapTrim heap([&trims] { ++trims; });
     Turns turns(heap);
-    for (int i = 0; i < 10; ++i) {
+    for (int i = 0; i < 7; ++i) {  // Ends before the periodic trim.
       turns.pass(5000, 2);
       turns.pass(1000, 2);
     }
