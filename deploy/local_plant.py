@@ -77,12 +77,21 @@ def restore_plant_file(generation: Path, path: Path | None) -> Path:
     return path
 
 
+def confirm_restore(plant_file: Path, generation: Path, options: Namespace) -> None:
+    """Asks a user at a terminal, if the plant has an edition."""
+    if sys.stdin.isatty() and sys.stderr.isatty() and "edition" in (plant := load_plant(plant_file)).table["plant"]:
+        created = read_manifest_file(generation).get("created", generation)
+        confirm_while_stopped(plant, options, f"The plant {plant.name} will return to the backup of {created}; all later entries are lost.")
+
+
 def restore(options: Namespace) -> Table:
     if options.file and options.file.exists():
         plant = load_plant(options.file)
         generation = choose_generation(require_folder(plant, options), plant.name)
+        confirm_restore(options.file, generation, options)
     elif options.folder:
         generation = choose_generation(options.folder, None)
+        confirm_restore(generation / "plant.toml", generation, options)
         plant = load_plant(restore_plant_file(generation, options.file))
     else:
         raise UsageError("there is no plant file; name the folder of the backups, which contain it")
@@ -115,8 +124,14 @@ def confirm_while_stopped(plant: Plant, options: Namespace, consequence: str) ->
         return
     if not sys.stdin.isatty():
         raise UsageError(f"{consequence} Without a terminal, confirm with --yes")
-    if input(f"{consequence} Type yes to continue: ") != "yes":
-        raise DeployError("cancelled; no change was made")
+    print(f"{consequence} Type yes to continue: ", end="", file=sys.stderr, flush=True)
+    try:
+        answer = input()
+    except (KeyboardInterrupt, EOFError):
+        answer = ""
+        print(file=sys.stderr)
+    if answer.lower() != "yes":
+        raise DeployError('cancelled; no change was made, because the answer was not "yes"')
 
 
 def request_empty_start(plant: Plant, reason: str, cohort: str) -> None:
@@ -207,7 +222,7 @@ def main() -> int:
     except (UsageError, DeployError, OSError) as error:
         report_error(f"{error.filename}: {error.strerror}" if isinstance(error, OSError) and error.filename else error)
         return 2 if isinstance(error, UsageError) else 1
-    except (KeyboardInterrupt, EOFError):
+    except KeyboardInterrupt:
         report_error("interrupted; run the command again to complete it")
         return 1
     if options.json:

@@ -3,6 +3,7 @@
 Method: follows docs/guide/one-machine.md on real processes. Usage: test_one_machine.py PROGRAM_FOLDER [TEST...]"""
 import json
 import os
+import pty
 import re
 import shutil
 import signal
@@ -135,12 +136,38 @@ class OneMachineTest(unittest.TestCase):
         plant.process("L1", "10")
         plant.must("--strict lots trace --station WET-1")
 
+    def answer(self, line: str, typed: str) -> tuple[int, str]:
+        """Runs cohort at a terminal, with standard output redirected. Returns its status and what the terminal shows."""
+        master, device = pty.openpty()
+        with open(master, "r+b", buffering=0) as terminal, open(device, "rb") as user:
+            terminal.write(typed.encode())
+            done = subprocess.run([self.plant.cohort, "--config", self.plant.file, *line.split()],
+                                  stdin=user, stdout=subprocess.DEVNULL, stderr=user, timeout=60, check=False)
+            os.set_blocking(master, False)
+            return done.returncode, (terminal.read(65536) or b"").decode()
+
+    def test_restore_and_reset_ask_at_a_terminal(self) -> None:
+        self.plant.must("plant backup")
+        self.plant.shut_down()
+        for line, typed in (("plant reset", "\x04"), ("plant reset", "y\n"), ("plant restore", "\x04"), ("plant restore", "no\n")):
+            with self.subTest(line=line, typed=typed):
+                status, shown = self.answer(line, typed)
+                self.assertRegex(shown, '(?s)Type yes to continue: .*no change was made, because the answer was not "yes"')
+                self.assertEqual((status, list(Path(self.plant.path()).rglob("*.before*"))), (1, []))
+        status, shown = self.answer("plant restore", "YES\n")
+        self.assertEqual((status, "all later entries are lost" in shown), (0, True), shown)
+        self.assertEqual(self.answer("plant restore --yes", "no\n")[0], 0)
+        self.plant.write_plant_file(EXAMPLE.replace("edition = 2027\n", ""))
+        self.assertNotIn("Type yes", self.answer("plant restore", "no\n")[1])
+
     def test_backup_restores_on_an_empty_machine(self) -> None:
         self.plant.must("plant backup")
         self.plant.shut_down()
         self.plant = self.enterContext(OneMachine(PROGRAMS, self.enterContext(tempfile.TemporaryDirectory())))
         os.unlink(self.plant.file)
-        subprocess.run([self.plant.cohort, "plant", "restore", self.backups], cwd=self.plant.path(), check=True)
+        self.assertIn("Type yes", self.answer(f"plant restore {self.backups}", "no\n")[1])
+        self.assertFalse(os.path.exists(self.plant.file))
+        subprocess.run([self.plant.cohort, "plant", "restore", self.backups], cwd=self.plant.path(), stdin=subprocess.DEVNULL, check=True)
         self.start()
         self.assertEqual(self.plant.lot("L1")["step"], 2)
         self.plant.await_alarm("plant.lost-period-1")

@@ -153,6 +153,7 @@ void add_plant_data_commands(CLI::App& plant, Invocation& invocation) {
   restore->add_option("FOLDER", restore.options.folder,
                       "a backup, or a folder of backups to take the newest from (default: "
                       "backup.directory)");
+  restore->add_flag("--yes", invocation.yes, "do not ask for confirmation");
 
   for (const auto& [verb, description] :
        {std::pair("accept-loss", "Let a plant with an unusable store start without its records"),
