@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "platform/base/limits.h"
+#include "platform/base/rng.h"
 #include "platform/base/text.h"
 #include "services/catalog/causes.h"
 #include "services/clients/scheduling/shifts/api.h"
@@ -37,6 +38,20 @@
 namespace cohort::services::scheduling {
 
 namespace {
+
+/// Separates a lot's place from its wafers in the value for --expect.
+constexpr std::string_view kBeforeWafers = " with ";
+
+/// Returns a text such as " with 2 wafers (#3fa1)". The checksum covers their identities and slots.
+/// Members below level 6 would take this text for another place, so it is empty there.
+std::string describe_expected_wafers(const dispatch::Book& book, const dispatch::Lot& lot) {
+  if (!book.rules().has(feature::kWaferIdentity)) return {};
+  std::uint64_t checksum = 0;
+  for (const dispatch::Wafer& wafer : lot.wafers)
+    checksum = mix64(mix64(mix64(checksum + wafer.lot) + wafer.number) + wafer.slot);
+  return fmt::format("{}{} {} (#{:04x})", kBeforeWafers, lot.wafers.size(),
+                     lot.wafers.size() == 1 ? "wafer" : "wafers", checksum & 0xffff);
+}
 
 constexpr std::size_t kRecipesPerAnswer = 50;
 
@@ -343,7 +358,8 @@ Message foresee(const dispatch::PlantBook& book, const Message& question, dispat
   answer.consequence = *line;
   if (change.has(kOperationField)) answer.step = change.integer("step");
   const Lot* const lot = book.book().lot(change.text("lot"));
-  if (lot != nullptr) answer.seen = dispatch::place_of(*lot);
+  if (lot != nullptr)
+    answer.seen = dispatch::place_of(*lot) + describe_expected_wafers(book.book(), *lot);
   answer.changed = changed_since(book.book(), change).value_or("");
   return wire::to_message(answer);
 }
@@ -351,9 +367,14 @@ Message foresee(const dispatch::PlantBook& book, const Message& question, dispat
 std::optional<std::string> changed_since(const Book& book, const Message& change) {
   const std::string seen = change.text("seen");
   const Lot* const lot = book.lot(change.text("lot"));
-  if (seen.empty() || lot == nullptr || !dispatch::has_moved_on(*lot, seen)) return {};
+  if (seen.empty() || lot == nullptr) return {};
+  // A value that names no wafers is compared by its place alone.
+  const std::size_t cut = seen.find(kBeforeWafers);
+  const std::string wafers = cut == std::string::npos ? "" : describe_expected_wafers(book, *lot);
+  const bool has_moved = dispatch::has_moved_on(*lot, wafers.empty() ? seen : seen.substr(0, cut));
+  if (!has_moved && seen.ends_with(wafers)) return {};
   return dispatch::format_text<dispatch::texts::kLotChanged>(book.level, lot->id, seen,
-                                                             dispatch::place_of(*lot));
+                                                             dispatch::place_of(*lot) + wafers);
 }
 
 LeadingHold leading_hold(const dispatch::Lot& lot, std::span<const dispatch::HoldInEffect> holds) {
