@@ -7,6 +7,7 @@
 #include <QtTest>
 #include <array>
 #include <cstdlib>
+#include <functional>
 #include <memory>
 
 #include "lab/service_plant.h"
@@ -46,27 +47,34 @@ class TstCliGuidance : public QObject {
     plant_->write_file("plant.toml", text.toStdString());
   }
 
-  /// Runs `cohort` with a terminal as its input, on which `answer` has been typed. `errors` of the
-  /// result has what the command wrote to standard error.
+  /// Runs `cohort` with a terminal as its input, on which `answer` is typed. `errors` of the
+  /// result has what the command wrote to standard error. `meanwhile` runs while the question
+  /// waits.
   lab::CommandResult run_at_terminal(const QString& line, const QByteArray& answer,
-                                     bool captures_errors = false) {
+                                     bool captures_errors = false,
+                                     const std::function<void()>& meanwhile = {}) {
     const int master = ::posix_openpt(O_RDWR | O_NOCTTY | O_NONBLOCK);
     if (master < 0 || ::grantpt(master) != 0 || ::unlockpt(master) != 0) qFatal("no terminal");
     const QString device = ::ptsname(master);
     const int slave = ::open(qPrintable(device), O_RDWR | O_NOCTTY);
-    if (::write(master, answer.data(), static_cast<std::size_t>(answer.size())) != answer.size())
-      qFatal("cannot type");
     QProcess command;
     command.setStandardInputFile(device);
     if (!captures_errors) command.setStandardErrorFile(device);
     command.start(lab::program_path("cohort"),
                   QStringList{"--config", plant_->file().c_str()} + line.split(' '));
     lab::CommandResult result;
+    const auto has_asked = [&] {
+      std::array<char, 4096> buffer{};
+      for (ssize_t size = 0; (size = ::read(master, buffer.data(), buffer.size())) > 0;)
+        result.errors.append(buffer.data(), size);
+      return result.errors.contains("Type yes");
+    };
+    if (meanwhile && lab::until(has_asked)) meanwhile();
+    if (::write(master, answer.data(), static_cast<std::size_t>(answer.size())) != answer.size())
+      qFatal("cannot type");
     if (command.waitForFinished()) result.exit_code = command.exitCode();
     result.output = command.readAllStandardOutput();
-    std::array<char, 4096> buffer{};
-    for (ssize_t size = 0; (size = ::read(master, buffer.data(), buffer.size())) > 0;)
-      result.errors.append(buffer.data(), size);
+    has_asked();
     ::close(slave);
     ::close(master);
     return result;
@@ -111,6 +119,10 @@ class TstCliGuidance : public QObject {
     row("history runs --station WET-2", "did you mean WET-1?");
     row("tool check WET-2", "did you mean WET-1?");
     row("lots --state hold", "did you mean held?");
+    row("lots trace --station WTE-1", "did you mean WET-1?");
+    row("lots track-in D-103 --tool WET-1 --step 1", "did you mean --station?");
+    row("lots D-103", "did you mean cohort lots show D-103?");
+    row("stations WET-1", "did you mean cohort stations show WET-1?");
     row("lots release D-103", "use: cohort lots release-hold D-103");
     row("plant convert . --output line.toml", "use --sheets");
   }
@@ -119,7 +131,7 @@ class TstCliGuidance : public QObject {
     QFETCH(QByteArray, hint);
     const lab::CommandResult result = plant_->run(line.split(' '));
     QVERIFY(result.exit_code > 0);
-    QVERIFY2(result.errors.contains(hint), result.errors.constData());
+    QVERIFY2(result.errors.count(hint) == 1, result.errors.constData());
   }
 
   void suggestion_isOmittedForKnownNamesAndJson() {
@@ -134,14 +146,54 @@ class TstCliGuidance : public QObject {
     QCOMPARE(refused.exit_code, 1);
     QVERIFY2(refused.errors.contains("cannot be undone. Type yes"), refused.errors.constData());
     QVERIFY2(
-        refused.output.contains("ASKED will be closed") && !refused.output.contains("--expect"),
-        refused.output.constData());
+        refused.errors.contains("ASKED will be closed") && !refused.errors.contains("--expect"),
+        refused.errors.constData());
+    QCOMPARE(refused.output, "");
     QCOMPARE(run_at_terminal("lots scrap ASKED --reason r", "\x04").exit_code, 1);
     QVERIFY(is_open("ASKED"));
     const auto confirmed = run_at_terminal("--json lots scrap ASKED --reason r", "yes\n");
     QCOMPARE(confirmed.exit_code, 0);
+    QVERIFY2(confirmed.errors.contains("ASKED will be closed"), confirmed.errors.constData());
     QCOMPARE(confirmed.output.count('\n'), 1);
     QVERIFY(!is_open("ASKED"));
+  }
+
+  void scrap_ofALotThatChangesDuringTheQuestion_isRefused() {
+    set_edition(true);
+    for (const char* lot : {"GROWN", "ADDED"}) start_idle_lot(lot);
+    const auto scrap_after = [this](const QString& change, const QString& options = {}) {
+      return run_at_terminal("lots scrap GROWN --reason r" + options, "yes\n", false,
+                             [&] { plant_->command(change.split(' ')); });
+    };
+    const auto merged = scrap_after("lots merge ADDED --into GROWN --reason r");
+    QVERIFY2(merged.errors.contains("has changed") && merged.errors.contains("8 wafers"),
+             merged.errors.constData());
+    QCOMPARE(merged.exit_code, 1);
+    QCOMPARE(scrap_after("lots hold GROWN --reason r").exit_code, 1);
+    QCOMPARE(scrap_after("lots comment GROWN text", " --expect other").exit_code, 1);
+    QVERIFY(is_open("GROWN"));
+    QCOMPARE(scrap_after("lots comment GROWN text").exit_code, 0);
+  }
+
+  void expect_withoutWafers_comparesOnlyThePlace() {
+    start_idle_lot("PLACED");
+    QVERIFY(
+        plant_->succeeds({"lots", "hold", "PLACED", "--reason", "r", "--expect", "waiting at S1"}));
+  }
+
+  void answer_mustBeYesInAnyCase() {
+    set_edition(true);
+    start_idle_lot("CASE");
+    const auto refused = run_at_terminal("lots scrap CASE --reason r", "y\n");
+    QVERIFY2(refused.errors.contains("the answer was not \"yes\""), refused.errors.constData());
+    QCOMPARE(run_at_terminal("lots scrap CASE --reason r", "YES\n").exit_code, 0);
+  }
+
+  void withdrawal_ofAnUnknownImport_isRefusedInThePreview() {
+    const auto result =
+        plant_->run({"history", "withdraw", "--import", "7", "--reason", "r", "--dry-run"});
+    QVERIFY2(result.errors.contains("import 7 does not exist"), result.output + result.errors);
+    QCOMPARE(result.exit_code, 1);
   }
 
   void question_isAskedOnlyIfTheCommandWouldBeIrreversible() {

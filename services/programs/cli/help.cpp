@@ -121,6 +121,7 @@ std::string find_meant_name(const std::vector<std::string>& names, const std::st
 }
 
 /// Suggests a subcommand of `parent`, or a command one level down, as "lots scrap" for "scrap".
+/// For a word that looks like a name, suggests `show`.
 std::string suggest_command(const CLI::App& parent, const std::string& typed) {
   std::vector<std::string> names;
   std::vector<std::string> nested;
@@ -132,6 +133,10 @@ std::string suggest_command(const CLI::App& parent, const std::string& typed) {
   const std::string meant = find_meant_name(names, typed);
   if (!meant.empty() && (nested.empty() || edit_distance(typed, meant) <= 1))
     return command_path(parent) + " " + meant;
+  const CLI::App* const show = find_subcommand(parent, "show");
+  const bool is_name = typed.find_first_not_of("abcdefghijklmnopqrstuvwxyz-") != std::string::npos;
+  if (is_name && show != nullptr && has_arguments(*show))
+    return command_path(*show) + " " + harmless(typed);
   return fmt::format("{}", fmt::join(nested, " or "));
 }
 
@@ -142,7 +147,9 @@ std::string suggest_option(const CLI::App& command, const std::string& typed) {
       if (!option->get_lnames().empty()) names.push_back(option->get_lnames().front());
     }
   }
-  const std::string meant = find_meant_name(names, typed.substr(typed.find_first_not_of('-')));
+  const std::string name = typed.substr(typed.find_first_not_of('-'));
+  if (name == "tool" && std::ranges::count(names, "station") > 0) return "--station";
+  const std::string meant = find_meant_name(names, name);
   return meant.empty() ? meant : "--" + meant;
 }
 

@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 #include <unistd.h>
 
+#include <algorithm>
+#include <cctype>
 #include <iostream>
 #include <memory>
 #include <optional>
@@ -21,6 +23,7 @@
 #include "services/clients/scheduling/api.h"
 #include "services/programs/cli/arguments.h"
 #include "services/programs/cli/certificate_report.h"
+#include "services/programs/cli/confirmation.h"
 #include "services/programs/cli/local_plant.h"
 #include "services/programs/cli/spellings.h"
 #include "services/programs/cli/words.h"
@@ -203,8 +206,9 @@ Exit try_sites(const Invocation& invocation, Printer& printer, const config::Pla
   return Exit::kUnreachable;
 }
 
-/// Asks on the terminal; without one, only --yes confirms.
-std::optional<Exit> confirm(const Invocation& invocation, Printer& printer,
+/// Asks on the terminal; without one, only --yes confirms. Binds the command to the state that its
+/// preview was based on, unless the user gave --expect.
+std::optional<Exit> confirm(Invocation& invocation, Printer& printer,
                             const config::PlantFile& plant, const std::vector<SiteId>& sites) {
   if (invocation.consequence.empty() || invocation.yes || invocation.dry_run) return {};
   if (isatty(STDIN_FILENO) == 0) {
@@ -215,13 +219,19 @@ std::optional<Exit> confirm(const Invocation& invocation, Printer& printer,
     Invocation preview = invocation;
     preview.run = invocation.preview;
     preview.changes = false;
-    if (const Exit exit = try_sites(preview, printer, plant, sites); exit != Exit::kOk) return exit;
+    Printer terminal(stderr, stderr);
+    terminal.set_strict(invocation.strict);
+    const Exit exit = try_sites(preview, terminal, plant, sites);
+    if (exit != Exit::kOk) return exit;
+    if (invocation.seen.empty()) invocation.seen = previewed_state();
   }
   std::cerr << invocation.consequence << " Type yes to continue: " << std::flush;
   std::string answer;
   std::getline(std::cin, answer);
-  if (answer == "yes") return {};
-  printer.problem("cancelled; no change was made");
+  const auto to_lower = [](unsigned char letter) { return std::tolower(letter); };
+  if (std::ranges::equal(answer, std::string_view("yes"), {}, to_lower)) return {};
+  if (std::cin.eof()) std::cerr << "\n";
+  printer.problem("cancelled; no change was made, because the answer was not \"yes\"");
   return Exit::kRefused;
 }
 

@@ -1,5 +1,7 @@
 #include "services/programs/cli/show.h"
 
+#include "services/programs/cli/confirmation.h"
+
 namespace cohort::cli {
 
 void Context::line(std::string_view text) const {
@@ -23,11 +25,16 @@ Exit failed(const Context& context, const Error& error, bool changes) {
 }
 
 Exit foreseen(const Context& context, const std::string& consequence, const std::string& seen) {
+  if (context.is_confirming) {
+    context.printer->line(harmless(calendar().with_dates(consequence)));
+    previewed_state() = seen;
+    return Exit::kOk;
+  }
   wire::Message answer;
   answer.set("consequence", consequence).set("seen", seen);
   return show(context, Result<wire::Message>(answer), [&](const wire::Message&) {
     context.line(harmless(calendar().with_dates(consequence)));
-    if (seen.empty() || context.is_confirming) return;
+    if (seen.empty()) return;
     context.line(
         harmless("to apply only if the state is unchanged, add: --expect \"" + seen + "\""));
   });

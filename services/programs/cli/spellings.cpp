@@ -123,6 +123,7 @@ task::Task<std::string> suggest_value(Context context, std::string command, std:
   }
   if (option == "LOT" || option == "MORE_LOTS" || option == "--lot" || option == "--into")
     co_return co_await suggest_lot(context, typed);
+  if (command == "cohort lots trace") co_return "";  // Its refusal has the plant's own suggestion.
   if (option == "--state" && command == "cohort lots list") {
     const std::string state = find_similar_name(words(dispatch::LotState()), typed);
     co_return state == typed ? "" : format_suggestion(state);

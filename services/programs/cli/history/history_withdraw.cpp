@@ -75,6 +75,20 @@ task::Task<Result<std::string>> withdrawn_text(Context context, ChangeRequest ch
                         change.sensor);
 }
 
+/// Returns the error that the withdrawal of this import would meet.
+task::Task<Result<void>> check_import(Context context, std::int64_t number) {
+  const sensors::ImportsQuery query;
+  const auto all = co_await store_of(context).ask(query);
+  if (!all) co_return std::unexpected(all.error());
+  const auto found = std::ranges::find(all->imports, number, &sensors::ListedImport::number);
+  const bool is_listed = found != all->imports.end();
+  if (is_listed && !found->withdrawn) co_return Result<void>();
+  co_return make_error(Errc::kRefused,
+                       fmt::format("import {} {}; see cohort history imports", number,
+                                   is_listed ? "has already been withdrawn"
+                                             : "does not exist or can no longer be withdrawn"));
+}
+
 bool has_later_import(const sensors::ImportsAnswer& answer, std::int64_t number) {
   return std::ranges::any_of(answer.imports, [number](const sensors::ListedImport& each) {
     return each.number > number && !each.withdrawn;
@@ -90,6 +104,9 @@ task::Task<Exit> withdraw_readings(Context context, ChangeRequest change) {
     auto sensor = find_sensor(*known, change.sensor);
     if (!sensor) co_return failed(context, sensor.error(), false);
     change.described = std::move(*sensor);
+  } else if (context.dry_run) {
+    const auto possible = co_await check_import(context, change.import);
+    if (!possible) co_return failed(context, possible.error(), false);
   }
   const auto done = co_await withdrawn_text(context, change);
   if (!done) co_return failed(context, done.error(), false);
