@@ -1,4 +1,4 @@
-/// A lot and its state machine (docs/rules/lots.md holds the same table).
+/// A lot and its state machine (services/plant_book/README.md holds the same table).
 #pragma once
 
 #include <array>

@@ -1,5 +1,5 @@
 /// The alarms of the plant and what people did about them: the same table at every member. Pure;
-/// the states are those of ISA-18.2 (docs/reference/alarms.md).
+/// the states are those of ISA-18.2 (services/running/alarms/README.md).
 #pragma once
 
 #include <cstdint>
@@ -152,7 +152,7 @@ bool may_change_holds(std::string_view subject, const wire::Message& body);
 /// The alarm that says that nobody could start it there.
 std::string given_up_at(const std::string& service, std::int64_t site);
 
-/// The alarms that a posting raises and clears, often none (the table: docs/reference/alarms.md).
+/// The alarms that a posting raises and clears, often none (the table: README.md).
 /// Each fits the table.
 std::vector<Cause> causes_of(std::string_view subject, const wire::Message& body,
                              const Minimums& minimums);

@@ -24,7 +24,7 @@ using stations::PlantModel;
 
 constexpr int kPlants = 12;
 constexpr std::uint32_t kDays = 56;
-/// Tolerances, as stated in docs/simulation.md.
+/// Tolerances, as stated in services/planning/README.md.
 constexpr double kNeutralTolerance = 0.03;
 constexpr double kForecastTolerance = 0.01;
 constexpr double kSimulationTolerance = 0.10;

@@ -314,7 +314,7 @@ class TestSmt2020 : public QObject {
   }
 
   /// Two random seeds are enough to detect a faulty rule, but not to achieve the accuracy stated in
-  /// docs/simulation.md.
+  /// services/planning/README.md.
   void testbed_inTwoYears_isNearThePublishedResults() {
     if (testbed().empty()) QSKIP(kNoData);
     const auto fab = read_testbed("SMT2020_HVLM");

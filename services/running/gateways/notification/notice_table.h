@@ -1,5 +1,5 @@
 /// The alarms that each rule has sent, and its pending notice: the same table at every member. Pure
-/// (docs/reference/alarms.md).
+/// (services/running/alarms/README.md).
 ///
 /// A notice is written down before it is sent, and again once it is delivered. So another member
 /// that takes over sends the same notice with the same key, and a receiver can recognise it.

@@ -1,4 +1,4 @@
-/// Reads the archived data that a command needs (docs/rules/lots.md#the-basis).
+/// Reads the archived data that a command needs (services/plant_book/README.md#the-basis).
 #pragma once
 
 #include "services/clients/scheduling/records/api.h"
