@@ -258,8 +258,11 @@ class TstToolCommand : public QObject {
     QVERIFY2(checked.code == 0, qPrintable(checked.out + checked.problems));
     const CommandResult unknown = cohort({"check", "Mx", "--config", plant});
     QCOMPARE(unknown.code, 2);
-    QVERIFY2(unknown.problems.contains("no station 'Mx'; available: Ma"),
+    QVERIFY2(unknown.problems.contains("no station 'Mx'; did you mean Ma?"),
              qPrintable(unknown.problems));
+    const CommandResult unlike = cohort({"check", "Furnace", "--config", plant});
+    QVERIFY2(unlike.problems.contains("no station 'Furnace'; available: Ma"),
+             qPrintable(unlike.problems));
     station.terminate();
     station.waitForFinished();
   }
