@@ -68,11 +68,7 @@ void require_confirmation(const CLI::App& command, Invocation& invocation) {
     if (auto ready = next ? next(prepared, plant) : Result<void>(); !ready) return ready;
     if (!kConfirmedAtTerminal.is_in(plant.plant.edition)) return {};
     prepared.consequence = found->consequence;
-    if (!prepared.foresees) return {};
-    prepared.preview = [run = prepared.run](Context context) {
-      context.dry_run = context.is_confirming = true;
-      return run(std::move(context));
-    };
+    if (prepared.foresees) prepared.preview = prepared.run;
     return {};
   };
 }

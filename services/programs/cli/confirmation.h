@@ -11,10 +11,4 @@ void add_confirmation_flags(CLI::App& app, Invocation& invocation);
 /// Makes the invocation ask for confirmation, if `command` is one of them and a user is present.
 void require_confirmation(const CLI::App& command, Invocation& invocation);
 
-/// The value for --expect that the preview before the question has returned; may be empty.
-inline std::string& previewed_state() {
-  static std::string state;
-  return state;
-}
-
 }  // namespace cohort::cli

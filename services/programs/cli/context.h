@@ -50,7 +50,8 @@ struct Context {
   std::shared_ptr<const sensors::StoreView> archive = nullptr;
   bool yes = false;              ///< True if the user has confirmed the command with --yes.
   bool adds_utc_fields = false;  ///< True if line() receives scheduling's replies as JSON.
-  bool is_confirming = false;    ///< True if a dry run precedes the request for confirmation.
+  /// Receives the value for --expect. Null unless this is the dry run before a confirmation.
+  std::string* previewed_state = nullptr;
 
   /// Returns false if the command runs on files. It must not call the next three methods then.
   bool has_plant() const { return connection != nullptr; }

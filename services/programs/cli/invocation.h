@@ -66,7 +66,7 @@ struct Invocation {
   /// Checks and completes the arguments by the plant file, before any site is asked. May be empty.
   std::function<Result<void>(Invocation&, const config::PlantFile&)> prepare;
   std::function<task::Task<Exit>(Context)> run;
-  /// Prints the command's effect before the user is asked to confirm. It uses its own connection,
+  /// Runs as a dry run before the user is asked to confirm. It uses its own connection,
   /// so that no site waits for the user. May be empty.
   std::function<task::Task<Exit>(Context)> preview;
   /// For a command that asks no site: done at once, instead of all the above.

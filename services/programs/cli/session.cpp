@@ -23,7 +23,6 @@
 #include "services/clients/scheduling/api.h"
 #include "services/programs/cli/arguments.h"
 #include "services/programs/cli/certificate_report.h"
-#include "services/programs/cli/confirmation.h"
 #include "services/programs/cli/local_plant.h"
 #include "services/programs/cli/spellings.h"
 #include "services/programs/cli/words.h"
@@ -217,13 +216,18 @@ std::optional<Exit> confirm(Invocation& invocation, Printer& printer,
   }
   if (invocation.preview) {
     Invocation preview = invocation;
-    preview.run = invocation.preview;
+    std::string previewed_state;
+    preview.run = [&invocation, &previewed_state](Context context) {
+      context.dry_run = true;
+      context.previewed_state = &previewed_state;
+      return invocation.preview(std::move(context));
+    };
     preview.changes = false;
     Printer terminal(stderr, stderr);
     terminal.set_strict(invocation.strict);
     const Exit exit = try_sites(preview, terminal, plant, sites);
     if (exit != Exit::kOk) return exit;
-    if (invocation.seen.empty()) invocation.seen = previewed_state();
+    if (invocation.seen.empty()) invocation.seen = previewed_state;
   }
   std::cerr << invocation.consequence << " Type yes to continue: " << std::flush;
   std::string answer;

@@ -1,7 +1,5 @@
 #include "services/programs/cli/show.h"
 
-#include "services/programs/cli/confirmation.h"
-
 namespace cohort::cli {
 
 void Context::line(std::string_view text) const {
@@ -25,9 +23,9 @@ Exit failed(const Context& context, const Error& error, bool changes) {
 }
 
 Exit foreseen(const Context& context, const std::string& consequence, const std::string& seen) {
-  if (context.is_confirming) {
+  if (context.previewed_state != nullptr) {
     context.printer->line(harmless(calendar().with_dates(consequence)));
-    previewed_state() = seen;
+    *context.previewed_state = seen;
     return Exit::kOk;
   }
   wire::Message answer;

@@ -233,7 +233,7 @@ task::Task<Exit> print_preview(Context context, services::commands::Request requ
   std::string text = preview->consequence.empty()
                          ? catalog::fill_in(command.effect, request.arguments)
                          : preview->consequence;
-  if (command.service == "scheduling" && !context.is_confirming) {
+  if (command.service == "scheduling" && context.previewed_state == nullptr) {
     if (preview->step != 0) request.arguments["step"] = std::to_string(preview->step);
     auto book_command = services::commands::to_book_command(command, request.arguments,
                                                             request.calendar, request.now);
