@@ -1,5 +1,5 @@
 // Goal: a dry run lists the lots that a command would make overdue, and respects its time limit.
-// Method: simulate the Mini-Fab example with WIP, once with a hold and once with a zero timeout.
+// Method: simulate the Mini-Fab example with WIP, with and without a command.
 #include "services/programs/cli/simulate/due_dates.h"
 
 #include <QtTest>
@@ -36,6 +36,21 @@ class TstDueDates : public QObject {
     const std::string text =
         cli::effect_on_due_dates(cut, dispatch::HoldLot{lot, "look"}, seconds(60));
     QVERIFY2(text.starts_with("; would become late: " + lot), text.c_str());
+  }
+
+  void lotThatTheCommandCloses_isNotReported() {
+    const planning::PlantCut cut = plant_with_wip();
+    const auto& active = cut.book.book().active;
+    const auto waiting = std::ranges::find_if(active, [](const auto& entry) {
+      return entry.second.state == dispatch::LotState::kWaiting;
+    });
+    QVERIFY(waiting != active.end());
+    const std::string lot = waiting->first;
+    for (const dispatch::Command& command : std::vector<dispatch::Command>{
+             dispatch::ScrapWafers{lot, 0, "broken"}, dispatch::CancelLot{lot, "not needed"}}) {
+      const std::string text = cli::effect_on_due_dates(cut, command, seconds(60));
+      QVERIFY2(!text.empty() && !text.contains(lot), text.c_str());
+    }
   }
 
   void timeout_isReported() {

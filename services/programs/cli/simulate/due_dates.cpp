@@ -31,12 +31,24 @@ constexpr Duration kDryRunTimeout = seconds(3);
 using LotNames = std::set<std::string>;
 
 /// Returns the lots whose mean ETA is after their due time, and those that have no ETA.
-LotNames late_lots(const ForecastRuns& futures) {
+LotNames late_lots(const ForecastRuns& futures, const LotNames& ignored) {
   LotNames late;
   for (const services::planning::LotEstimate& lot : services::planning::compute_etas(futures)) {
+    if (ignored.contains(lot.lot)) continue;
     if (!lot.ready || lot.ready->mean_ms > lot.due_ms) late.insert(lot.lot);
   }
   return late;
+}
+
+/// Returns the lots that leave the WIP at once, such as a lot that the command scraps.
+LotNames lots_closed_by(const services::dispatch::Command& command, const PlantCut& cut) {
+  services::dispatch::PlantBook changed = cut.book;
+  if (changed.apply(command, cut.now_ms).refused) return {};
+  LotNames closed;
+  for (const auto& [name, lot] : cut.book.book().active) {
+    if (!changed.book().active.contains(name)) closed.insert(name);
+  }
+  return closed;
 }
 
 std::string format_lot_difference(const char* label, const LotNames& lots,
@@ -110,6 +122,7 @@ Comparison compare(const PlantCut& cut, services::dispatch::Command command, Dur
 
 std::string effect_on_due_dates(const PlantCut& cut, services::dispatch::Command command,
                                 Duration timeout) {
+  const LotNames closed = lots_closed_by(command, cut);
   const Comparison compared = compare(cut, std::move(command), timeout);
   if (compared.has_failed) return {};
   if (compared.without.empty()) {
@@ -118,8 +131,8 @@ std::string effect_on_due_dates(const PlantCut& cut, services::dispatch::Command
         "for the current forecast)",
         to_millis(timeout) / 1'000);
   }
-  const LotNames late_before = late_lots(compared.without);
-  const LotNames late_after = late_lots(compared.with_command);
+  const LotNames late_before = late_lots(compared.without, closed);
+  const LotNames late_after = late_lots(compared.with_command, closed);
   std::string text = format_lot_difference("would become late", late_after, late_before);
   text += format_lot_difference("would be back on time", late_before, late_after);
   return text.empty() ? "; no effect on due dates" : text;
