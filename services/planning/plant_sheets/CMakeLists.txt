@@ -8,7 +8,7 @@ cohort_add_library(sheet_names LAYER plant_sheets COLD
 cohort_add_library(plant_sheets LAYER plant_sheets COLD
   SOURCES column_inference.cpp column_inference.h spec_text.cpp spec_text.h spec_words.cpp spec_words.h
           limit_reader.cpp limit_reader.h markup.cpp markup.h stored_options.cpp stored_options.h
-          columns.cpp columns.h converter.cpp converter.h flow.h flow_reader.cpp flow_reader.h
+          columns.cpp columns.h converter.cpp converter.h durations.cpp durations.h flow.h flow_reader.cpp flow_reader.h
           flow_sheet.cpp flow_sheet.h measurement_reader.cpp measurement_reader.h plant_tables.cpp plant_tables.h
           plant_template.cpp plant_template.h plant_text.cpp plant_text.h recipes.cpp recipes.h route_reader.cpp route_reader.h sheet_finder.cpp sheet_finder.h
           calendar_sheet.cpp calendar_sheet.h

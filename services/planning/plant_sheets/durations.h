@@ -1,0 +1,21 @@
+/// Parses the durations in a sheet's cells. Each function returns nothing for any other text.
+#pragma once
+
+#include <optional>
+#include <string_view>
+
+namespace cohort::services::sheets {
+
+/// Parses h:mm:ss, or two parts if the column's unit says what they are. Returns minutes.
+std::optional<double> parse_clock_time(std::string_view text, std::string_view unit);
+
+/// Parses "1 h 30 min", "~2 h", "max 4 h" or "5 min (300 s)". Returns minutes.
+std::optional<double> parse_worded_duration(std::string_view written);
+
+/// Returns the upper end of a range such as "12-24 h", in minutes.
+std::optional<double> parse_range_end(std::string_view text, std::string_view column_unit);
+
+/// Returns the only duration in a list of settings such as "10 min, 60 °C", in minutes.
+std::optional<double> parse_duration_among_settings(std::string_view text);
+
+}  // namespace cohort::services::sheets
