@@ -261,7 +261,7 @@ const CLI::App& chosen_command(const CLI::App& app) {
   for (const CLI::App* inner : app.get_subcommands()) {
     if (!inner->get_name().empty()) return chosen_command(*inner);
   }
-  return app;
+  return app;  // NOLINT(bugprone-return-const-ref-from-parameter): an App is never a temporary
 }
 
 std::string command_path(const CLI::App& command) {
