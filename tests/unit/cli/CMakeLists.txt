@@ -20,3 +20,6 @@ cohort_add_test(tst_lot_comparison LABEL unit SOURCES tst_lot_comparison.cpp DEP
 cohort_add_test(tst_import_retention LABEL unit SOURCES tst_import_retention.cpp DEPS base sensors cli)
 cohort_add_test(tst_lot_records LABEL unit SOURCES tst_lot_records.cpp DEPS base dispatch scheduling lot_archive_file lot_reports)
 cohort_add_test(tst_result_file LABEL unit SOURCES tst_result_file.cpp DEPS base result_file)
+cohort_add_test(tst_documented_keys LABEL unit
+  SOURCES tst_documented_keys.cpp
+  DEPS base config fab_config stations_config sensors_config gateways_config)
