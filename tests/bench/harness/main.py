@@ -215,6 +215,9 @@ class Bench:
 
     def durable(self):
         """Updates of 100 bytes that are on stable storage at a majority before they count."""
+        if self.options.quick and not self.options.only:
+            say("durable: left out of a quick run, because it needs ZooKeeper: --only durable")
+            return
         if not measure.knows(self.programs["cohort-bench"], "durable"):
             say("durable: not measured, this build has no durable delivery")
             return
