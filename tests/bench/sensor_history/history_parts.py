@@ -145,10 +145,12 @@ def backup(bench: Bench) -> None:
                 plant.load(tables.pop(0))
                 stopping.wait(0.5)
 
+        # The benchmark's plant file has no edition, so its default is a full copy.
+        command = ("backup", plant.path("backup"), "--layout", "incremental")
         writing = executor.submit(write)
         try:
-            bench.row("first backup, during imports", run_hosts(plant, "backup", plant.path("backup")), "finishes")
-            bench.row("next backup, during imports", run_hosts(plant, "backup", plant.path("backup")))
+            bench.row("first backup, during imports", run_hosts(plant, *command), "finishes")
+            bench.row("next backup, during imports", run_hosts(plant, *command))
         finally:
             stopping.set()
         writing.result()
