@@ -14,6 +14,7 @@
 #include "platform/base/shell_quote.h"
 #include "platform/client/adapters/host.h"
 #include "platform/config/version.h"
+#include "services/clients/operators/api.h"
 #include "services/clients/remote_execution/api.h"
 #include "services/clients/scheduling/api.h"
 #include "services/plant_book/rules/recovery.h"
@@ -61,6 +62,16 @@ std::string find_run_obstacle(const config::PlantFile& plant) {
   return {};
 }
 
+/// Returns whether a member of the group keeps a log, which durable updates require.
+task::Task<bool> keeps_log(Context context, std::string name) {
+  const Result<wire::Message> reply = co_await context.process().inspect("groups");
+  if (!reply) co_return false;
+  for (const wire::Message& group : reply->list("groups")) {
+    if (group.text("name") == name) co_return !group.list("loggers").empty();
+  }
+  co_return false;
+}
+
 /// Also copies scheduling's last reply to `scheduling`.
 task::Task<std::vector<std::string>> list_starting_services(
     Context context, services::scheduling::State* scheduling) {
@@ -74,6 +85,9 @@ task::Task<std::vector<std::string>> list_starting_services(
       if (state) *scheduling = *state;
       is_ready = state && state->open;
     }
+    // The group exists before its first checkpoint is written, and refuses commands until then.
+    if (is_ready && service.name == services::operators::kGroup)
+      is_ready = co_await keeps_log(context, service.name);
     if (!is_ready) names.push_back(service.name);
   }
   co_return names;
