@@ -56,7 +56,7 @@ std::optional<double> parse_worded_duration(std::string_view written) {
     const auto number = table::parse_quantity(rest.substr(0, unit), table::DecimalMark::kPoint);
     const auto scale = minutes_per_unit(rest.substr(unit, end - unit));
     if (!number || !scale || rest.substr(unit, end - unit).contains('-')) return std::nullopt;
-    // The parts add up only if each is less than one unit of the part before.
+    // Each component must be less than one of the preceding unit, as in "1 h 30 min".
     if (number->value * *scale >= max_part || table::trimmed(rest.substr(0, end)).ends_with('/'))
       return std::nullopt;
     max_part = *scale;

@@ -1,4 +1,4 @@
-/// Parses the durations in a sheet's cells. Each function returns nothing for any other text.
+/// Parsers for durations in sheet cells. Each returns std::nullopt if the text does not match.
 #pragma once
 
 #include <optional>
@@ -6,7 +6,7 @@
 
 namespace cohort::services::sheets {
 
-/// Parses h:mm:ss, or two parts if the column's unit says what they are. Returns minutes.
+/// Parses h:mm:ss, or h:mm or mm:ss if `unit` specifies that format. Returns minutes.
 std::optional<double> parse_clock_time(std::string_view text, std::string_view unit);
 
 /// Parses "1 h 30 min", "~2 h", "max 4 h" or "5 min (300 s)". Returns minutes.
