@@ -6,7 +6,7 @@
 
 namespace cohort::services::sheets {
 
-/// Parses h:mm:ss, or h:mm or mm:ss if `unit` specifies that format. Returns minutes.
+/// Parses h:mm:ss. Reads two components as h:mm or mm:ss, depending on `unit`. Returns minutes.
 std::optional<double> parse_clock_time(std::string_view text, std::string_view unit);
 
 /// Parses "1 h 30 min", "~2 h", "max 4 h" or "5 min (300 s)". Returns minutes.
