@@ -478,7 +478,7 @@ class TestLotRecords : public QObject {
       line.start(name);
       line.run(name, 1);
       line.track_in(name);
-      line.track_out(name, name[0] == 'A' ? 10 : 12);
+      line.track_out(name, name[0] == 'A' ? 10 : 2e15);
     }
     line.send(ReleaseHold{"B", 0, "accepted by the customer"});
     QCOMPARE(line.send(MergeLot{"B", "A", "together"}), "ok");
@@ -487,6 +487,7 @@ class TestLotRecords : public QObject {
     const std::string page = services::shift::html_page(cli::make_certificate(records, {}));
     QVERIFY(page.contains("B.03") && page.contains("<b>fail</b>") &&
             page.contains("accepted by the customer"));
+    QVERIFY(page.contains("(10 to 2e+15, 2 sites)"));
     records.pop_back();
     QVERIFY(services::shift::html_page(cli::make_certificate(records, {}))
                 .contains("from lot B are not available"));

@@ -17,11 +17,15 @@ namespace dispatch = services::dispatch;
 using services::catalog::Calendar;
 using services::shift::Sheet;
 
+/// Formats a limit or a measurement as the traveler does, so that a dose reads 2e+15.
+std::string figure_text(double value) {
+  return fmt::format("{:.12g}", value);
+}
+
 std::string range_text(std::optional<double> low, std::optional<double> high) {
-  if (low && high) return fmt::format("{} to {}", *low, *high);
-  if (low || high)
-    return low ? fmt::format("min {}", *low) : fmt::format("max {}", high.value_or(0));
-  return {};
+  if (low && high) return figure_text(*low) + " to " + figure_text(*high);
+  if (low) return "min " + figure_text(*low);
+  return high ? "max " + figure_text(*high) : "";
 }
 
 std::string limits_text(const dispatch::QuantityValues& quantity) {
@@ -30,7 +34,7 @@ std::string limits_text(const dispatch::QuantityValues& quantity) {
   if (quantity.low || quantity.high) parts.push_back(range_text(quantity.low, quantity.high));
   if (quantity.mean_low || quantity.mean_high)
     parts.push_back("mean " + range_text(quantity.mean_low, quantity.mean_high));
-  if (quantity.max_range) parts.push_back(fmt::format("range max {}", *quantity.max_range));
+  if (quantity.max_range) parts.push_back("range max " + figure_text(*quantity.max_range));
   return parts.empty() ? "none" : fmt::format("{}", fmt::join(parts, "; "));
 }
 
@@ -40,12 +44,12 @@ std::string values_text(const dispatch::QuantityValues& quantity,
     return judge_wafer(quantity, wafer);
   const auto [min, max] = std::ranges::minmax(wafer.sites, {}, &dispatch::SiteValue::value);
   const std::string unit = quantity.unit.empty() ? "" : " " + quantity.unit;
-  if (wafer.sites.size() == 1) return fmt::format("{}{}", min.value, unit);
+  if (wafer.sites.size() == 1) return figure_text(min.value) + unit;
   double sum = 0;
   for (const dispatch::SiteValue& site : wafer.sites) sum += site.value;
-  return fmt::format("{}{} ({} to {}, {} sites)",
-                     number_text(sum / static_cast<double>(wafer.sites.size())), unit, min.value,
-                     max.value, wafer.sites.size());
+  return fmt::format("{}{} ({}, {} sites)",
+                     number_text(sum / static_cast<double>(wafer.sites.size())), unit,
+                     range_text(min.value, max.value), wafer.sites.size());
 }
 
 Sheet::Section wafer_section(const LotRecord& record) {
