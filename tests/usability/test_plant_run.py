@@ -28,9 +28,9 @@ class PlantRunTest(unittest.TestCase):
     def output(self) -> str:
         return read(self.plant.path("run.out"))
 
-    def start(self) -> None:
+    def start(self, *wrapper: str) -> None:
         before = self.output().count("is ready")
-        self.plant.start("run", "cohort", "plant", "run")
+        self.plant.launch("run", [*wrapper, PROGRAMS / "cohort", "--config", self.plant.file, "plant", "run"])
         until("the plant is ready", lambda: self.output().count("is ready") > before or self.plant.running["run"].poll() is not None)
         self.assertIsNone(self.plant.running["run"].poll(), self.output())
 
@@ -81,6 +81,16 @@ class PlantRunTest(unittest.TestCase):
         until("the daemon is restarted", lambda: "cohortd was killed by signal 9; restarting it" in self.output())
         self.plant.do("lots", "track-in", "L1", "--station", "FURNACE-1", "--op", "20", "--traveler-checked")
         self.assertEqual(self.stop(signal.SIGTERM), 0)
+
+    def test_plant_with_a_slow_disk_accepts_its_first_command(self) -> None:
+        self.start()
+        self.do("lots start Diode --lot L1")
+        self.stop(signal.SIGTERM)
+        slow_store = self.plant.site_path(1, "cohortd.db-wal")
+        self.start("strace", "--daemonize", "--follow-forks", "--seccomp-bpf", "--output=/dev/null", f"--trace-path={slow_store}",
+                   "--trace=fdatasync", "--inject=fdatasync:delay_enter=200ms")
+        self.do("lots start Diode --lot L2")
+        self.assertEqual(self.stop(signal.SIGINT), 0)
 
     def deploy(self, command: str) -> None:
         subprocess.run([PROJECT / "deploy/hosts", "--local", self.plant.file, command, self.plant.path("backup")], check=True,
