@@ -12,11 +12,25 @@ constexpr Duration kClockYear = std::chrono::days(365);
 /// The plant notices a step of its clock from this size on.
 constexpr Duration kDateTolerance = seconds(2);
 
-std::map<std::string, WallTime> due_dates(const scheduling::SchedulingState& state) {
-  std::map<std::string, WallTime> dates;
+DueDates due_dates(const scheduling::SchedulingState& state) {
+  DueDates dates;
   for (const auto& [name, lot] : state.book().book().active)
-    dates[name] = state.restart_info()->wall_at(lot.due_ms);
+    dates[name] = {state.restart_info()->wall_at(lot.due_ms), lot.wafers};
   return dates;
+}
+
+/// Follows a lot through its merges. If it has been archived, searches for its wafers instead.
+const dispatch::Lot* find_successor(const dispatch::Book& book, const std::string& name,
+                                    const std::vector<dispatch::Wafer>& wafers) {
+  const dispatch::Lot* lot = book.lot(name);
+  while (lot != nullptr && !lot->into.empty()) lot = book.lot(lot->into);
+  if (lot != nullptr) return lot;
+  for (const auto& [unused, active] : book.active) {
+    if (std::ranges::find_first_of(active.wafers, wafers, &dispatch::Wafer::is_same) !=
+        active.wafers.end())
+      return &active;
+  }
+  return nullptr;
 }
 
 task::Task<void> send_clock_confirmation(Program* terminal) {
@@ -38,24 +52,23 @@ void Faults::restart_with_clock_error(Duration error) {
   judge_.end_expired_shelves();
 }
 
-void Faults::check_due_dates(const std::map<std::string, WallTime>& before) {
+void Faults::check_due_dates(const DueDates& before) {
   // A merge gives a lot the earliest due date of its parts.
-  std::map<std::string, WallTime> expected = before;
-  for (const auto& [name, date] : before) {
-    const dispatch::Lot* lot = cluster_.book().lot(name);
-    while (lot != nullptr && !lot->into.empty()) lot = cluster_.book().lot(lot->into);
+  DueDates expected = before;
+  for (const auto& [name, due] : before) {
+    const dispatch::Lot* const lot = find_successor(cluster_.book(), name, due.wafers);
     if (lot != nullptr && expected.contains(lot->id))
-      expected[lot->id] = std::min(expected[lot->id], date);
+      expected[lot->id].date = std::min(expected[lot->id].date, due.date);
   }
-  for (const auto& [name, date] : due_dates(cluster_.state())) {
+  for (const auto& [name, due] : due_dates(cluster_.state())) {
     const auto known = expected.find(name);
     if (known == expected.end()) continue;
-    if (std::chrono::abs(Duration(date.ns - known->second.ns)) > kDateTolerance)
+    if (std::chrono::abs(Duration(due.date.ns - known->second.date.ns)) > kDateTolerance)
       context_.fail("dates", "the due date of lot {} has moved with the clock", name);
   }
 }
 
-void Faults::end_clock_fault(const std::map<std::string, WallTime>& before) {
+void Faults::end_clock_fault(const DueDates& before) {
   const auto check = [=, this] {
     check_due_dates(before);
     end_data_fault();

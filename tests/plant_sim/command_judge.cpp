@@ -67,6 +67,13 @@ bool CommandJudge::is_settled(const std::string& subject, Duration at) const {
   return !is_pending(subject) && (uncertain == uncertain_until_.end() || uncertain->second <= at);
 }
 
+bool CommandJudge::is_start_pending(const std::string& lot) const {
+  return std::ranges::any_of(pending_ | std::views::values, [&](const Pending& pending) {
+    return std::holds_alternative<dispatch::ReleaseLots>(pending.command) &&
+           pending.before.lot(lot) == nullptr;
+  });
+}
+
 bool CommandJudge::conflicts(const dispatch::Command& command, const dispatch::Book& book) const {
   return std::ranges::any_of(affected_subjects(command, book),
                              [this](const std::string& subject) { return is_pending(subject); });

@@ -29,6 +29,8 @@ class CommandJudge {
   bool on_answer(std::uint64_t id, const Result<wire::Message>& answer);
   /// Returns true if no command on the subject could still take effect at the time `at`.
   bool is_settled(const std::string& subject, Duration at) const;
+  /// Returns true if the lot may stem from a start command that has no answer yet.
+  bool is_start_pending(const std::string& lot) const;
   bool is_idle() const { return pending_.empty(); }
 
   void on_start(const PhysicalJob& job);

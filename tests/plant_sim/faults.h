@@ -13,6 +13,13 @@
 
 namespace cohort::plant_sim {
 
+struct DueDate {
+  WallTime date;
+  std::vector<dispatch::Wafer> wafers;
+};
+/// The due date and the wafers of each active lot, by lot name.
+using DueDates = std::map<std::string, DueDate>;
+
 class Faults {
  public:
   Faults(Context& context, Floor& floor, Cluster& cluster, Judge& judge)
@@ -62,9 +69,9 @@ class Faults {
   bool set_clocks_ahead(Random& random);
   bool boot_with_dead_battery(Random& random);
   void restart_with_clock_error(Duration error);
-  void check_due_dates(const std::map<std::string, WallTime>& before);
+  void check_due_dates(const DueDates& before);
   /// Ends a clock fault once the plant is up, and checks that the due dates are still `before`.
-  void end_clock_fault(const std::map<std::string, WallTime>& before);
+  void end_clock_fault(const DueDates& before);
   /// Checks that the plant, once it is up, has an open period of this cause from `since` until now.
   void expect_lost_period(std::string_view cause, WallTime since);
 

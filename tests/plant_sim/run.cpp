@@ -419,17 +419,22 @@ std::vector<std::string> whole_plant_counts(std::uint64_t first_seed, std::uint6
   if (first_seed >= kFirstChartSeed)
     names.insert(names.end(), {"chart holds", "notes signed", "runs checked"});
   std::vector<std::string> features = feature_names();
-  // Plants with many stations are too rare to meet every other feature, and the other two exclude
+  // Plants with many stations are too rare to meet every other feature, and the other three exclude
   // some features.
   std::erase_if(features, [=](const std::string& name) {
     return first_seed < first_seed_with(name) || name == "many-stations" || name == "litho" ||
-           name == "two-person";
+           name == "two-person" || name == "sheets";
   });
   std::ranges::copy(feature_pairs(features), std::back_inserter(names));
+  // A plant file of release 0.3 cannot express these features.
+  for (const char* const newer : {"calendar", "edition", "manual-tools", "manual-transport"})
+    std::erase(names, fmt::format("features {} + release3-file", newer));
   names.insert(names.end(), {"lot steps", "archive entries", "wafers checked", "MES requests",
                              "responses to alarms"});
   for (const std::string& name : People::event_names()) {
-    if (first_seed_with(name) == 0) names.push_back("command " + name);
+    const std::uint64_t since = first_seed_with(name);
+    if (since == 0 || (since == kFirstRecordSeed && first_seed >= since))
+      names.push_back("command " + name);
   }
   for (const std::string& name : edit_names()) names.push_back("edit " + name);
   for (const auto name : stations::kPolicyNames) names.push_back(fmt::format("policy {}", name));
@@ -443,8 +448,7 @@ std::vector<std::string> required_counts(std::uint64_t first_seed, std::uint64_t
   std::vector<std::string> names = sheets::SheetLine::required_counts();
   // Every other seed is a whole plant.
   if (seed_count >= 2 * kMinFullCampaignSeeds)
-    std::ranges::copy(whole_plant_counts(kFirstSheetSeed - 1, seed_count),
-                      std::back_inserter(names));
+    std::ranges::copy(whole_plant_counts(first_seed, seed_count), std::back_inserter(names));
   return names;
 }
 

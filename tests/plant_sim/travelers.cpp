@@ -49,6 +49,8 @@ bool ToolOperators::permits(const dispatch::Command& command) {
 bool ToolOperators::start_on_paper(Box& box, const dispatch::Book& screen, const Lot& lot) {
   const stations::Recipe& recipe = screen.recipe_of(lot);
   if (!is_hand_operated(screen.model, recipe.family) || !is_settled(lot)) return false;
+  // An operator's screen shows a lot only when its start is durable.
+  if (judge_.commands().is_start_pending(lot.id)) return false;
   for (const dispatch::BookStation* const tool : free_tools(lot)) {
     if (!tool->is_manual || !check_track_in(screen, *tool, lot)) continue;
     const auto supplies = supplies_for(screen, *tool, recipe, lot.wafers.size());

@@ -20,6 +20,8 @@ AS_ROOT = [] if os.geteuid() == 0 else ["sudo", "-n"]
 RELEASES = ("0.1", "0.2", "0.3", "0.4")
 #: The plant simulator's lower seeds are for tests and debugging, or lack some features (tests/plant_sim/scenario.h).
 FIRST_PLANT_SEED = 83_500_001
+#: The rarest pair of features occurs about once in 700 seeds.
+MAX_PLANT_SEEDS_PER_STEP = 5000
 #: The lower seeds of the history model run with the unit tests.
 FIRST_HISTORY_SEED = 6
 
@@ -122,20 +124,26 @@ def protocol_seeds(options: argparse.Namespace, preset: str, count: int, progres
     return Step(figures, failures, count if progress.unit == "seeds" else math.ceil(result["seconds"]), first + count)
 
 
-def plant_seeds(options: argparse.Namespace, preset: str, count: int, totals: collections.Counter[str], progress: Result) -> Step:
+def plant_seeds(options: argparse.Namespace, preset: str, count: int, progress: Result) -> Step:
+    """Runs `count` seeds at a time until every required count is above zero. Under sanitizers, runs them only once."""
     simulator = program("cohort-plant-sim", preset)
-    first = max(progress.next_seed, FIRST_PLANT_SEED)
+    first = end = max(progress.next_seed, FIRST_PLANT_SEED)
     began = time.monotonic()
-    result = run_json(simulator, "run", "--seed", str(first), "--count", str(count), "--jobs", str(options.jobs), "--keep-going", "--json")
-    counts = result["counts"]
-    totals.update(counts, seeds=count)
-    (ROOT / f"build/{progress.proof}-coverage.txt").write_text("".join(f"{times:>9}  {name}\n" for name, times in sorted(totals.items())))
-    missing = [f"no {name}" for name, times in counts.items() if times == 0]
-    failures = [f"seed {failure['seed']} ({failure['checker']})" for failure in result["failures"]]
-    if preset == "release":  # A step under sanitizers is too small to cover everything.
-        failures += missing
-    figures = f"seeds {first}..{first + count - 1}: {counts['lot steps']} lot steps, {len(missing)} of {len(counts)} counts are zero"
-    return Step(figures, failures, math.ceil(time.monotonic() - began), first + count)
+    counts: collections.Counter[str] = collections.Counter()
+    while True:
+        result = run_json(simulator, "run", "--seed", str(end), "--count", str(count), "--jobs", str(options.jobs), "--keep-going", "--json")
+        end += count
+        counts.update(result["counts"])
+        missing = [f"no {name}" for name, times in counts.items() if times == 0]
+        failures = [f"seed {failure['seed']} ({failure['checker']})" for failure in result["failures"]]
+        if failures or not missing or preset != "release":
+            break
+        if end - first >= MAX_PLANT_SEEDS_PER_STEP:
+            failures = missing
+            break
+    (ROOT / f"build/{progress.proof}-coverage.txt").write_text("".join(f"{times:>9}  {name}\n" for name, times in sorted(counts.items())))
+    figures = f"seeds {first}..{end - 1}: {counts['lot steps']} lot steps, {len(missing)} of {len(counts)} counts are zero"
+    return Step(figures, failures, math.ceil(time.monotonic() - began), end)
 
 
 def history_seeds(progress: Result) -> Step:
@@ -246,8 +254,8 @@ def all_proofs(options: argparse.Namespace) -> list[Proof]:
         Proof("sanitizers", (*SERVICES, "console", "deploy/driver", "tests", ":!tests/release", ":!tests/upgrade"), sanitizers),
         Proof("tsan", (*PLATFORM, "tests/sanitizers", *threaded_tests), lambda _: run_tests("tests/sanitizers/run", "--preset", "tsan")),
         Proof("fuzz", (*SERVICES, "tests/fuzz", ":!services/programs/cli"), bind(fuzz, options), options.seconds, "seconds per target"),
-        Proof("plant", PLANT_SIM, bind(plant_seeds, options, "release", 500, collections.Counter()), seconds, "seconds"),
-        Proof("plant_asan", PLANT_SIM, bind(plant_seeds, options, "asan", 30, collections.Counter()), seconds, "seconds"),
+        Proof("plant", PLANT_SIM, bind(plant_seeds, options, "release", 500), seconds, "seconds"),
+        Proof("plant_asan", PLANT_SIM, bind(plant_seeds, options, "asan", 30), seconds, "seconds"),
         Proof("history", (*PLATFORM, "sensors", "tests/unit/history"), history_seeds, seconds, "seconds"),
         Proof("seeds", SIMULATED, bind(protocol_seeds, options, "release", 500), options.count, "seeds", options.profile),
         Proof("asan", SIMULATED, bind(protocol_seeds, options, "asan", 100), seconds, "seconds", options.profile),
