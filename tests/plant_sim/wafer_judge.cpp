@@ -59,6 +59,17 @@ void renumber(Waiver& waiver, const std::map<std::uint16_t, std::uint16_t>& matc
     *step = matches.contains(*step) ? matches.at(*step) : 0;
 }
 
+/// Returns a wafer's own history if it differs from its lot's, or else the lot's first steps.
+std::vector<LotDetail::Step> find_wafer_history(const LotDetail& lot, const std::string& name,
+                                                std::int64_t step_count) {
+  for (const auto& group : lot.wafer_groups) {
+    if (contains(group.wafers, name)) return group.history;
+  }
+  std::vector<LotDetail::Step> history = lot.history;
+  history.resize(static_cast<std::size_t>(step_count));
+  return history;
+}
+
 }  // namespace
 
 TrackedWafer& WaferJudge::wafer(const std::string& name) {
@@ -611,11 +622,7 @@ void WaferJudge::check_steps(TrackedWafer& each, const LotDetail& lot, std::int6
                              bool is_shipped) {
   if (!each.is_followed) return;
   const std::vector<const PhysicalJob*>& jobs = each.state.jobs;
-  const auto group = std::ranges::find_if(lot.wafer_groups, [&](const auto& candidate) {
-    return contains(candidate.wafers, each.name);
-  });
-  auto history = group == lot.wafer_groups.end() ? lot.history : group->history;
-  if (group == lot.wafer_groups.end()) history.resize(static_cast<std::size_t>(step_count));
+  auto history = find_wafer_history(lot, each.name, step_count);
   check_skips(each, history);
   std::erase_if(history, [](const auto& step) { return step.is_skipped() || step.is_void; });
   std::vector<std::string> real;
@@ -658,10 +665,13 @@ void WaferJudge::check_histories(const std::vector<LotDetail>& lots) {
       process_.check_shipment(each, observed_model_);
     };
     for (const LotDetail::Scrap& scrap : lot.scraps) {
-      // The scrap itself records the step during which it happened.
+      // The scrap itself records the step during which it happened. If the wafer broke before the
+      // job started, its last job may be an earlier pass of that step, which has its own record.
       std::vector<const PhysicalJob*>& jobs = wafer(scrap.wafer).state.jobs;
+      const auto history = find_wafer_history(lot, scrap.wafer, scrap.history_size);
       if (!jobs.empty() && jobs.back()->job.step == scrap.step &&
-          jobs.back()->job.station == scrap.station)
+          jobs.back()->job.station == scrap.station &&
+          std::ranges::count(history, jobs.back()->job.key, &LotDetail::Step::key) == 0)
         jobs.pop_back();
       check(scrap.wafer, scrap.history_size, false);
     }
