@@ -368,6 +368,21 @@ namespace {
 
 constexpr std::uint64_t kMinFullCampaignSeeds = 150;
 
+std::vector<std::string> required_feature_pairs(std::uint64_t first_seed) {
+  std::vector<std::string> features = feature_names();
+  // Plants with many stations are too rare to meet every other feature, and the other three exclude
+  // some features.
+  std::erase_if(features, [=](const std::string& name) {
+    return first_seed < first_seed_with(name) || name == "many-stations" || name == "litho" ||
+           name == "two-person" || name == "sheets";
+  });
+  std::vector<std::string> pairs = feature_pairs(features);
+  // A plant file of release 0.3 cannot express these features.
+  for (const char* const newer : {"calendar", "edition", "manual-tools", "manual-transport"})
+    std::erase(pairs, fmt::format("features {} + release3-file", newer));
+  return pairs;
+}
+
 std::vector<std::string> whole_plant_counts(std::uint64_t first_seed, std::uint64_t seed_count) {
   const bool has_dialects = first_seed >= kFirstDialectSeed;
   const bool is_full = !has_dialects || seed_count >= kMinFullCampaignSeeds;
@@ -418,17 +433,7 @@ std::vector<std::string> whole_plant_counts(std::uint64_t first_seed, std::uint6
   if (!is_full) return names;
   if (first_seed >= kFirstChartSeed)
     names.insert(names.end(), {"chart holds", "notes signed", "runs checked"});
-  std::vector<std::string> features = feature_names();
-  // Plants with many stations are too rare to meet every other feature, and the other three exclude
-  // some features.
-  std::erase_if(features, [=](const std::string& name) {
-    return first_seed < first_seed_with(name) || name == "many-stations" || name == "litho" ||
-           name == "two-person" || name == "sheets";
-  });
-  std::ranges::copy(feature_pairs(features), std::back_inserter(names));
-  // A plant file of release 0.3 cannot express these features.
-  for (const char* const newer : {"calendar", "edition", "manual-tools", "manual-transport"})
-    std::erase(names, fmt::format("features {} + release3-file", newer));
+  std::ranges::copy(required_feature_pairs(first_seed), std::back_inserter(names));
   names.insert(names.end(), {"lot steps", "archive entries", "wafers checked", "MES requests",
                              "responses to alarms"});
   for (const std::string& name : People::event_names()) {
