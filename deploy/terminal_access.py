@@ -90,10 +90,15 @@ def take_certificate(certificate: Path, key: Path, work: Path, names: list[str])
         ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER).load_cert_chain(certificate, key, password=lambda: "")
     except OSError as error:
         raise Refused(f"cannot use {certificate} with {key}: {error}; give PEM files that belong together, without a password") from error
+
+    def check(*options: str) -> subprocess.CompletedProcess[bytes]:
+        return subprocess.run(["openssl", "x509", "-in", certificate, "-noout", *options], capture_output=True, check=False)
+
     for name in names:
-        if " NOT " in openssl("x509", "-in", certificate, "-noout", "-checkip" if address_of(name) else "-checkhost", name):
+        # Only the output is reliable: a mismatch has exit status 0 in OpenSSL 3.0, and 1 in 3.5.
+        if b" does match " not in check("-checkip" if address_of(name) else "-checkhost", name).stdout:
             raise Refused(f"{certificate} is not valid for {name}; use one of its names, or ask for another certificate")
-    if subprocess.run(["openssl", "x509", "-in", certificate, "-noout", "-checkend", "0"], capture_output=True, check=False).returncode != 0:
+    if check("-checkend", "0").returncode != 0:
         raise Refused(f"{certificate} has expired; ask for a new certificate")
     shutil.copyfile(certificate, work / "certificate.pem")
     shutil.copyfile(key, work / "key.pem")

@@ -396,6 +396,7 @@ def one_command_opens_it_to_the_network(plant, _browser, address):
     assert "is not valid for localhost" in plant.must(f"plant terminal --open localhost --certificate other.pem --key {folder}/key.pem", 1)
     statuses = [request(address + "login", {"user": f"nobody{number}", "password": "wrong"}, context)[0] for number in range(21)]
     assert statuses[0] == 403 and 429 in statuses, statuses
+    assert "https://localhost" in plant.must(f"plant terminal --open localhost --certificate {folder}/certificate.pem --key {folder}/key.pem")
 
 
 def main():
