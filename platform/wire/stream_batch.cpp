@@ -62,6 +62,9 @@ void get_number(Decoder& in, StreamBatch& batch, std::optional<std::size_t>& hea
   frame.epoch = (flags & kPlaceGiven) != 0 ? in.varint() : before->epoch;
   frame.number = frame.first + (frame.kind == EntryKind::kSkip ? in.varint() : 0);
   if (frame.first == 0 || frame.number < frame.first) in.fail("sequence number out of range");
+  if (before != nullptr && frame.first != before->number + 1) {
+    in.fail("the numbers in the batch are not consecutive");
+  }
   if ((flags & kVectorGiven) != 0) {
     frame.head.vector = decode_site_vector(in);
     frame.head.order_prefix = in.varint();

@@ -126,6 +126,16 @@ class TstStreamBatch : public QObject {
     QVERIFY(std::ranges::equal(carried(read).frames, read.frames, same));
   }
 
+  void numbers_withAGapOrAnOverlap_areRefused() {
+    for (const std::uint64_t next : {1U, 2U, 3U, 4U}) {
+      StreamBatch batch{7, kRank, {}};
+      batch.frames = {frame(EntryKind::kMessage, 1), frame(EntryKind::kMessage, 2),
+                      frame(EntryKind::kMarker, next)};
+      batch.frames.back().epoch = 1;  // Makes the encoder write the number.
+      QCOMPARE(wire::decode_envelope(encoded(batch)).has_value(), next == 3);
+    }
+  }
+
   void numbers_atTheLimit_areReadAndOneAboveIsNot() {
     for (const EntryKind kind : {EntryKind::kMarker, EntryKind::kMessage}) {
       StreamBatch batch{7, kRank, {}};
