@@ -370,8 +370,8 @@ constexpr std::uint64_t kMinFullCampaignSeeds = 150;
 
 std::vector<std::string> required_feature_pairs(std::uint64_t first_seed) {
   std::vector<std::string> features = feature_names();
-  // Plants with many stations are too rare to meet every other feature. The generator never
-  // combines litho, two-person and sheets with certain features.
+  // These features are exempt: many-stations is too rare to occur with every other feature, and
+  // litho, two-person and sheets are each incompatible with some features.
   std::erase_if(features, [=](const std::string& name) {
     return first_seed < first_seed_with(name) || name == "many-stations" || name == "litho" ||
            name == "two-person" || name == "sheets";
