@@ -10,6 +10,11 @@ bool contains(const std::vector<ProcessId>& list, ProcessId process) {
   return std::find(list.begin(), list.end(), process) != list.end();
 }
 
+bool is_message_event(const HistoryRecord& record) {
+  return record.kind == HistoryKind::kDeliver || record.kind == HistoryKind::kSent ||
+         record.kind == HistoryKind::kFlushEnd;
+}
+
 }  // namespace
 
 bool passes_a_hold(const HistoryRecord& record) {
@@ -26,6 +31,7 @@ bool names_site_view(const HistoryRecord& record) {
 Index::Index(std::vector<HistoryRecord> records) {
   sort_records(std::move(records));
   collect_views();
+  interrupted_removals_ = find_interrupted_removals();
   for (auto& [process, history] : processes_) cover(history, process);
   for (const auto& [process, history] : processes_) {
     collect_messages(process, history);
@@ -67,6 +73,30 @@ void Index::collect_views() {
       }
     }
   }
+}
+
+/// Returns the lives that were removed by a site view which no process recorded. A daemon reports
+/// the failed processes just before the view, and a process can stop between the two. If any
+/// process handled a later event instead, or the run is complete, the reports are false and remove
+/// nothing.
+std::set<SiteLife> Index::find_interrupted_removals() const {
+  std::set<SiteLife> removed;
+  for (const auto& [process, history] : processes_) {
+    if (history.run_over) return {};
+    std::set<SiteLife> reported;
+    bool in_last_view = false;
+    for (const HistoryRecord& record : history.records) {
+      if (names_site_view(record)) {
+        in_last_view = record.view == site_views_.rbegin()->first;
+      } else if (in_last_view && record.kind == HistoryKind::kGone) {
+        if (record.text == "site failed") reported.insert(record.peer.life());
+      } else if (!reported.empty() && is_message_event(record)) {
+        return {};
+      }
+    }
+    removed.merge(reported);
+  }
+  return removed;
 }
 
 void Index::cover(ProcessHistory& history, ProcessId process) {
@@ -152,6 +182,7 @@ void Index::collect_passages(ProcessId process, const ProcessHistory& history) {
 
 bool Index::life_survives(SiteLife life) const {
   if (site_views_.empty()) return true;
+  if (interrupted_removals_.contains(life)) return false;
   auto found = last_view_of_life_.find(life);
   return found == last_view_of_life_.end() || found->second == site_views_.rbegin()->first;
 }

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -82,7 +83,7 @@ class Index {
     return processes_.at(place.process).records[place.index];
   }
   bool covered(Place place) const { return place.index < processes_.at(place.process).covered; }
-  /// True if no later site view lacks the life.
+  /// True if no later site view lacks the life, and the history does not end during its removal.
   bool life_survives(SiteLife life) const;
   const ProcessHistory* find(ProcessId process) const;
   /// The processes that must get the message: the recipients reported to its sender. Without such a
@@ -97,6 +98,7 @@ class Index {
  private:
   void sort_records(std::vector<HistoryRecord> records);
   void collect_views();
+  std::set<SiteLife> find_interrupted_removals() const;
   void cover(ProcessHistory& history, ProcessId process);
   void collect_messages(ProcessId process, const ProcessHistory& history);
   void collect_passages(ProcessId process, const ProcessHistory& history);
@@ -106,6 +108,7 @@ class Index {
   std::map<MessageId, MessageFacts> messages_;
   std::map<std::uint64_t, std::vector<SiteLife>> site_views_;
   std::map<SiteLife, std::uint64_t> last_view_of_life_;
+  std::set<SiteLife> interrupted_removals_;
   std::map<GroupViewKey, std::vector<ProcessId>> group_views_;
   /// For each process and group, the indices of the group's views in the process's history.
   std::map<std::pair<ProcessId, GroupId>, std::vector<std::size_t>> views_in_;

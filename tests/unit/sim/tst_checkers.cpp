@@ -163,6 +163,60 @@ class TstCheckers : public QObject {
     must_violate(news, "V5");
   }
 
+  void site_failure_is_justified_if_all_processes_stop_before_the_site_view() {
+    Story story = three_members();
+    story.gone(p, r);
+    must_hold(story);
+    story.view(p, 2, {p, q}, {r});
+    story.add(p, HistoryKind::kEnd).text = "the site is leaving the plant";
+    must_hold(story);
+  }
+
+  void site_failure_without_a_site_view_is_not_justified_if_the_plant_continues_data() {
+    QTest::addColumn<HistoryKind>("event");
+    QTest::newRow("delivery") << HistoryKind::kDeliver;
+    QTest::newRow("send confirmation") << HistoryKind::kSent;
+    QTest::newRow("completed flush") << HistoryKind::kFlushEnd;
+  }
+  void site_failure_without_a_site_view_is_not_justified_if_the_plant_continues() {
+    QFETCH(const HistoryKind, event);
+    Story story = three_members();
+    story.gone(p, r);
+    story.gone(q, r);
+    story.add(q, event);
+    must_violate(story, "V5");
+  }
+
+  void site_failure_without_a_site_view_is_not_justified_in_a_complete_run() {
+    Story story = three_members();
+    story.gone(p, r);
+    story.run_over(q);
+    must_violate(story, "V5");
+  }
+
+  void site_failure_is_not_justified_if_the_next_site_view_contains_the_site() {
+    for (ProcessId observer : {p, q}) {
+      Story story = three_members();
+      story.gone(p, r);
+      story.sites(observer, 2, {kSiteA, kSiteB, kSiteC});
+      must_violate(story, "V5");
+    }
+  }
+
+  void interrupted_removal_exempts_only_the_removed_site() {
+    for (ProcessId deviant : {r, q}) {
+      Story story = three_members();
+      story.send(p, 1, {p, q, r}, Order::kTotal);
+      story.send(q, 1, {p, q, r}, Order::kTotal);
+      story.deliver(deviant, q, 1, 1);
+      story.deliver(deviant, p, 1, 1);
+      story.deliver(p, p, 1, 1);
+      story.deliver(p, q, 1, 1);
+      story.gone(p, r);
+      QCOMPARE(story.judge("M10").empty(), deviant == r);
+    }
+  }
+
   void each_of_several_departed_needs_its_own_cause() {
     Story story = three_members();
     story.ask(q, "leave");
