@@ -35,7 +35,7 @@ void HistoryFile::add(const wire::HistoryRecord& record) {
     put(full);
     flush();
     end_early(fmt::format("the limit of {} MB per process was reached", most_ >> 20U));
-  } else if (record.kind == wire::HistoryKind::kSend) {
+  } else if (record.kind == wire::HistoryKind::kSend || record.kind == wire::HistoryKind::kAsk) {
     flush();
   }
 }

@@ -12,9 +12,9 @@
 
 namespace cohort::client {
 
-/// Ensures: a record of a send is with the kernel before add() returns, so that no process ever
-/// knows of a multicast that its killed sender's history lacks; others wait for flush(). Nothing is
-/// forced to the disk: a history outlives its process, not its host.
+/// Ensures: the record of a send or a membership request is written before add() returns, so a
+/// killed process's history contains every request that others saw; other records wait for flush().
+/// Nothing is forced to the disk: a history outlives its process, not its host.
 class HistoryFile {
  public:
   /// The history of a process ends once it has so many bytes. Its last record is then a note

@@ -85,7 +85,7 @@ class TstHost : public QObject {
   void lines_comeOneByOne_theLastWithoutItsEnd();
   void line_atItsLimit_isRead_aboveIt_endsTheInput();
   void lines_ofAHostThatStops_end();
-  void historyFile_sendIsWrittenAtOnce_othersAtFlush();
+  void historyFile_sendsAndRequestsAreWrittenAtOnce_othersAtFlush();
   void historyFile_afterItsEnd_takesNoSecondEnd();
   void historyFile_ofNoProcess_isNotMade();
   void historyFile_atItsLimit_endsWithANote_andGrowsNoMore();
@@ -291,7 +291,7 @@ void TstHost::lines_ofAHostThatStops_end() {
   QVERIFY(lines.size() <= 1);
 }
 
-void TstHost::historyFile_sendIsWrittenAtOnce_othersAtFlush() {
+void TstHost::historyFile_sendsAndRequestsAreWrittenAtOnce_othersAtFlush() {
   const std::filesystem::path folder = folder_->path().toStdString();
   const std::filesystem::path path = folder / "tst-1.3.5.history";
   HistoryFile file(folder, "tst");
@@ -305,6 +305,8 @@ void TstHost::historyFile_sendIsWrittenAtOnce_othersAtFlush() {
   QCOMPARE(read_history(path).size(), std::size_t{2});
   file.flush();
   QCOMPARE(read_history(path).size(), std::size_t{3});
+  file.add(record(wire::HistoryKind::kAsk, 4));
+  QCOMPARE(read_history(path).size(), std::size_t{4});
 }
 
 void TstHost::historyFile_afterItsEnd_takesNoSecondEnd() {
