@@ -56,13 +56,16 @@ std::vector<std::string> history_files(const config::PlantFile& plant, RunRecord
   return files;
 }
 
-std::string last_line(const fs::path& path) {
+/// Returns at least one line. The first is a violation or an error, if any; the last is the
+/// summary.
+std::vector<std::string> read_checker_output(const fs::path& path) {
   std::ifstream file(path);
-  std::string last;
+  std::vector<std::string> lines;
   for (std::string line; std::getline(file, line);) {
-    if (!line.empty()) last = line;
+    if (!line.empty()) lines.push_back(line);
   }
-  return last.empty() ? "no output from cohort-check" : last;
+  if (lines.empty()) lines.emplace_back("no output from cohort-check");
+  return lines;
 }
 
 }  // namespace
@@ -114,11 +117,13 @@ void check_histories(const fs::path& programs, const config::PlantFile& plant,
     sleep_ms(kStep_ms);
     children.reap();
   }
-  record.checkers = fmt::format("{} histories: {}", files.size(), last_line(command.log));
+  const std::vector<std::string> output = read_checker_output(command.log);
+  record.checkers = fmt::format("{} histories: {}", files.size(), output.back());
   const std::optional<Ending> ending = children.ending(*checkers);
   if (!ending || ending->exit_code != 0 || ending->signal != 0) {
-    record.problems.push_back("the consistency check failed or could not run; see " +
-                              command.log.string());
+    record.problems.push_back(
+        fmt::format("the consistency check failed or could not run ({}); see {}", output.front(),
+                    command.log.string()));
   }
 }
 

@@ -16,6 +16,7 @@
 #include <fstream>
 #include <sstream>
 
+#include "deploy/driver/afterwards.h"
 #include "deploy/driver/child_process.h"
 #include "deploy/driver/interrupt.h"
 #include "deploy/driver/options.h"
@@ -25,6 +26,7 @@
 #include "deploy/driver/run_record.h"
 #include "deploy/driver/station_audit.h"
 #include "deploy/driver/text_report.h"
+#include "program/paths.h"
 
 using namespace cohort;
 using namespace cohort::deploy;
@@ -487,6 +489,19 @@ class TstDeploy : public QObject {
     QCOMPARE(children.ending(*other)->signal, SIGKILL);
     children.reap();
     QVERIFY(children.runs(*apart));
+  }
+  void failedConsistencyCheck_quotesTheFirstViolation() {
+    const QTemporaryDir folder;
+    const Result<config::PlantFile> plant = prepare_directory(options_in(folder));
+    QVERIFY(plant);
+    const auto histories = config::history_directory(*plant, SiteId{1});
+    std::filesystem::create_directories(histories);
+    std::ofstream(histories / "a.history") << "kind=begin process=1.1/1 sequence=2\n";
+    ChildProcesses children;
+    RunRecord record;
+    check_histories(tests::build_path("bin"), *plant, children, record);
+    QCOMPARE(record.problems.size(), std::size_t{1});
+    QVERIFY2(record.problems[0].contains("H1: the records of 1.1/1"), record.problems[0].c_str());
   }
   void children_thatIgnoreTheStop_areKilled() {
     QTemporaryDir folder;
