@@ -193,7 +193,7 @@ void TrendView::mouseMoveEvent(QMouseEvent* event) {
 
 void TrendView::mouseReleaseEvent(QMouseEvent* event) {
   if (drag_ == Drag::kChoose && dragMoved_) {
-    const auto [from, to] = std::minmax(dragX_, event->position().x());
+    const auto [from, to] = std::minmax({dragX_, event->position().x()});
     if (to - from > kGrip) review_->show({axis().at(from), axis().at(to)});
   }
   drag_ = Drag::kNone;
