@@ -39,6 +39,7 @@ class BoardPart final : public ToolPart {
   bool idle() const override { return under_way_.count() == 0; }
 
  private:
+  /// Call this in its own statement: compilers evaluate arguments in different orders.
   std::string board() { return rng_.chance(0.5) ? "jobs" : "results"; }
   client::Message thing() {
     client::Message message;
@@ -52,19 +53,22 @@ class BoardPart final : public ToolPart {
   }
   task::Task<void> post() {
     const UnderWay::Guard guard = under_way_.enter();
-    const auto result = co_await boards_.post(board(), thing());
+    const std::string name = board();
+    const auto result = co_await boards_.post(name, thing());
     static_cast<void>(result);  // fails if this member leaves
   }
   task::Task<void> take() {
     const UnderWay::Guard guard = under_way_.enter();
     const Duration timeout = exponential(rng_.next(), kPatience) + Duration(1);
-    const auto result = co_await boards_.take(board(), pattern(), timeout);
+    const std::string name = board();
+    const auto result = co_await boards_.take(name, pattern(), timeout);
     static_cast<void>(result);  // no post arrived, or this member leaves
   }
   task::Task<void> wait() {
     const UnderWay::Guard guard = under_way_.enter();
     const Duration timeout = exponential(rng_.next(), kPatience) + Duration(1);
-    const auto result = co_await boards_.wait(board(), pattern(), timeout);
+    const std::string name = board();
+    const auto result = co_await boards_.wait(name, pattern(), timeout);
     static_cast<void>(result);  // no post arrived
   }
 

@@ -585,7 +585,8 @@ class TstForwarding : public QObject {
     const auto warning_after = [&](const char* statement) {
       server.sql(statement);
       const auto sink = make_sink(settings, "");
-      return send_to(*sink, {sample(kOven, 2)}) + QString::fromStdString(sink->warning());
+      const QString outcome = send_to(*sink, {sample(kOven, 2)});
+      return outcome + QString::fromStdString(sink->warning());
     };
     VERIFY_OUTCOME(warning_after("ALTER TABLE readings DROP CONSTRAINT readings_pkey, ADD UNIQUE "
                                  "(time_ns, time, sensor) INCLUDE (value)"),

@@ -95,7 +95,11 @@ std::string Flows::edit(Random& random) {
       random.pick<const char*>({"insert", "renumber", "swap", "copy", "limit", "wait",
                                 "instructions", "mask", "tool", "rename"});
   const std::string description = fmt::format("{} at operation {}", kind, row.id);
-  if (kind == "insert") insert(random, flow, random.index(flow.size() + 1), make_operation(random));
+  if (kind == "insert") {
+    // Drawn separately, because compilers evaluate arguments in different orders.
+    const std::size_t position = random.index(flow.size() + 1);
+    insert(random, flow, position, make_operation(random));
+  }
   if (kind == "renumber") renumber(flow, random.pick({5, 10, 20}));
   if (kind == "swap" && place > 0) {
     Operation& other = flow[place - 1];
