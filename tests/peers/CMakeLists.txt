@@ -1,5 +1,4 @@
-# Other people's programs come by npm, which on Debian is 378 packages: where it is not there these tests are no part of
-# the others, and nothing installs it for them.
+# Some peers come from npm and need Node.js 26. deploy/setup does not install it, so their tests are skipped without it.
 find_program(COHORT_NPM npm)
 set(tools etcher_300mm furnace_200mm wet_bench)
 if(COHORT_NPM)
@@ -10,7 +9,7 @@ if(COHORT_NPM)
   set_tests_properties(peers_duckdb PROPERTIES LABELS peers TIMEOUT 300)
 else()
   foreach(test peers_secs4js peers_duckdb peers_film_gauge)
-    cohort_skip_test(${test} peers "install npm, then run cmake --preset release")
+    cohort_skip_test(${test} peers "install Node.js 26 with npm, then run cmake --preset release")
   endforeach()
 endif()
 # Equipment of other makers takes lots through a plant. Skips wet_bench, and says so, without COHORT_TEST_PEERS.
