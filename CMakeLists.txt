@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(cohort VERSION 0.5.0 DESCRIPTION "Control suite for semiconductor plants" LANGUAGES CXX)
 
 # A project that has this one inside it (FetchContent, add_subdirectory) gets the platform's libraries,
@@ -9,19 +9,19 @@ if(PROJECT_IS_TOP_LEVEL)
 endif()
 option(COHORT_LIBRARY_ONLY "Build only the platform's libraries: no Qt, services, console or tests" ${COHORT_IS_PART})
 option(COHORT_WERROR "Treat warnings as errors" ${PROJECT_IS_TOP_LEVEL})
-option(COHORT_CORE_ONLY "Build only base, wire and core (the second compiler's part)" OFF)
 set(COHORT_PRESET "" CACHE STRING "The name of the preset, which --version prints")
 set(COHORT_SANITIZE "" CACHE STRING "Sanitizers, as for -fsanitize= (empty: none)")
 option(COHORT_FUZZ "Build the fuzzers (needs COHORT_SANITIZE with fuzzer-no-link)" OFF)
 option(COHORT_COVERAGE "Count which lines and branches are reached (tests/coverage/run)" OFF)
 
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13 AND NOT COHORT_CORE_ONLY)
-  message(FATAL_ERROR "cohort: g++ 12 miscompiles coroutines: use clang++-19 (-D CMAKE_CXX_COMPILER=clang++-19)")
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
+  message(FATAL_ERROR "cohort: ${CMAKE_CXX_COMPILER} is GCC ${CMAKE_CXX_COMPILER_VERSION}; use GCC 16 or later")
 endif()
 
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # There are no modules, and scanning would preprocess every source twice.
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON)  # who installs one part need not build the others
@@ -38,13 +38,6 @@ include(Unite)
 include(Precompile)
 include(Layers)
 include(Instrument)
-
-if(COHORT_CORE_ONLY)
-  enable_testing()
-  include(Tests)
-  add_subdirectory(platform)
-  return()
-endif()
 
 find_package(Boost 1.81 REQUIRED CONFIG)
 find_package(Threads REQUIRED)
@@ -88,6 +81,8 @@ pkg_check_modules(re2 REQUIRED IMPORTED_TARGET re2)
 # It asks for -pthread, which means nothing with this C library, and no precompiled header fits such a source.
 set_target_properties(PkgConfig::re2 PROPERTIES INTERFACE_COMPILE_OPTIONS "")
 pkg_check_modules(pqxx REQUIRED IMPORTED_TARGET libpqxx)
+# Debian's versions of these libraries include <ciso646>, which has a #warning.
+set_property(TARGET absl::time PkgConfig::pqxx APPEND PROPERTY INTERFACE_COMPILE_OPTIONS $<$<CXX_COMPILER_ID:GNU>:-Wno-cpp>)
 pkg_check_modules(zip REQUIRED IMPORTED_TARGET libzip)
 pkg_check_modules(expat REQUIRED IMPORTED_TARGET expat)
 pkg_check_modules(icu REQUIRED IMPORTED_TARGET icu-i18n icu-uc)
@@ -99,6 +94,8 @@ endif()
 # Qt would tell every test the folders of its sources and its build: then no clone of the repository
 # could use what another one has compiled.
 set_target_properties(Qt6::Test PROPERTIES INTERFACE_COMPILE_DEFINITIONS QT_TESTLIB_LIB)
+# Qt Test's headers check QT_NETWORK_LIB, so GCC would reject their precompiled form in tests that use the network.
+set_target_properties(Qt6::Network PROPERTIES INTERFACE_COMPILE_DEFINITIONS "")
 
 cohort_add_precompiled(common WITH_CODE)
 if(TARGET cohort_templates_common)  # Unoptimized programs would spend a quarter of their time in this code.

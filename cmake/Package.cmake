@@ -8,6 +8,19 @@ set(programs cohortd cohort cohort-station cohort-secs cohort-plan cohort-sensor
 add_custom_target(host-programs DEPENDS ${programs} cohort-console development)  # cpack takes all or nothing
 install(TARGETS ${programs} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT programs)
 install(TARGETS cohort-console RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT console)
+# Debian's C++ runtime is older than the compiler's, so each package has a private copy.
+function(cohort_install_runtime component folder)
+  set_target_properties(${ARGN} PROPERTIES INSTALL_RPATH $ORIGIN/../lib/${folder} BUILD_WITH_INSTALL_RPATH ON)
+  foreach(library libstdc++.so.6 libgcc_s.so.1)
+    execute_process(COMMAND ${CMAKE_CXX_COMPILER} -print-file-name=${library}
+      OUTPUT_VARIABLE file OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
+    set(stripped ${PROJECT_BINARY_DIR}/package/${library})
+    execute_process(COMMAND ${CMAKE_STRIP} --strip-unneeded -o ${stripped} ${file} COMMAND_ERROR_IS_FATAL ANY)
+    install(FILES ${stripped} DESTINATION lib/${folder} COMPONENT ${component})
+  endforeach()
+endfunction()
+cohort_install_runtime(programs cohort ${programs})
+cohort_install_runtime(console cohort-console cohort-console)
 install(FILES deploy/packaging/cohort-console.desktop DESTINATION ${CMAKE_INSTALL_DATADIR}/applications COMPONENT console)
 install(FILES deploy/packaging/cohort-console.svg DESTINATION ${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps COMPONENT console)
 install(FILES deploy/systemd/cohortd@.service deploy/systemd/cohort-remote-execution@.service

@@ -4,11 +4,14 @@ set(COHORT_PRECOMPILED ${CMAKE_CURRENT_LIST_DIR}/precompiled)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   # By default CMake also passes the header's absolute path, which prevents clones from sharing ccache results.
   set(CMAKE_CXX_COMPILE_OPTIONS_USE_PCH -Xclang -include-pch -Xclang <PCH_FILE>)
+else()
+  # Without this option, ccache would not see the headers inside a precompiled header, and would return outdated objects.
+  list(APPEND CMAKE_CXX_COMPILE_OPTIONS_USE_PCH -fpch-deps)
 endif()
 
 # A header's code may refer to libraries that a program does not link. mold drops the unused functions before it checks
 # their references. Coverage counters would keep them.
-if(CMAKE_EXE_LINKER_FLAGS MATCHES "mold" AND NOT COHORT_COVERAGE)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_EXE_LINKER_FLAGS MATCHES "mold" AND NOT COHORT_COVERAGE)
   set(COHORT_PRECOMPILED_CODE ON)
   set(COHORT_PRECOMPILED_LINK_OPTIONS -Wl,--gc-sections)
   if(COHORT_SANITIZE)  # The sanitizers' tables keep some unused functions. The other presets check these references.
@@ -21,17 +24,26 @@ endif()
 # link. Installed libraries cannot use it, because their users do not have the object.
 # EXTENDS reuses another kind's parsed headers and code. Both kinds must have the same optimization level.
 # HEADER precompiles NAME.h instead of KIND.h.
+# GCC supports neither WITH_CODE nor EXTENDS. It skips the kinds that add only Cohort's headers, which save it no time.
 function(cohort_add_precompiled kind)
-  if(NOT CMAKE_CXX_COMPILER_ID STREQUAL "Clang" OR CMAKE_DISABLE_PRECOMPILE_HEADERS)
+  if(CMAKE_DISABLE_PRECOMPILE_HEADERS)
     return()
   endif()
   cmake_parse_arguments(ARG "WITH_CODE" "EXTENDS;HEADER" "" ${ARGN})
+  set(extension pch)
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+    if(NOT ARG_UNPARSED_ARGUMENTS AND NOT kind STREQUAL "standard")
+      return()
+    endif()
+    set(extension gch)
+    unset(ARG_EXTENDS)
+  endif()
   if(NOT ARG_HEADER)
     set(ARG_HEADER ${kind})
   endif()
   set(target cohort_precompiled_${kind})
   set(folder ${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/${target}.dir)
-  set(file ${folder}/cmake_pch.hxx.pch)
+  set(file ${folder}/cmake_pch.hxx.${extension})
   file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/no_code.cpp CONTENT "")
   add_library(${target} OBJECT EXCLUDE_FROM_ALL ${PROJECT_BINARY_DIR}/no_code.cpp)
   # Use plain include paths, so that this target does not wait for our libraries.
@@ -76,13 +88,19 @@ function(_cohort_add_precompiled_code target file)
   endif()
 endfunction()
 
+# Uses the kind `standard` if this build does not have `kind`.
 function(cohort_use_precompiled target kind)
+  if(CMAKE_DISABLE_PRECOMPILE_HEADERS)
+    return()
+  endif()
   set(header cohort_precompiled_${kind})
   if(NOT TARGET ${header})
-    return()
+    set(header cohort_precompiled_standard)
   endif()
   target_precompile_headers(${target} REUSE_FROM ${header})
   target_compile_options(${target} PRIVATE -fPIC)  # must match the precompiled header, even for executables
+  # GCC rejects a precompiled header unless the source is compiled with the same macros.
+  target_compile_definitions(${target} PRIVATE $<TARGET_PROPERTY:${header},COMPILE_DEFINITIONS>)
   get_target_property(code ${header} COHORT_CODE)
   if(code)
     # A test's own kind is not optimized, so it is linked with the test's objects: last (tests/CMakeLists.txt).
@@ -137,9 +155,6 @@ function(cohort_choose_precompiled target)
     set(kind plant_model)
   else()
     set(kind common)
-  endif()
-  if(NOT TARGET cohort_precompiled_${kind})
-    set(kind standard)
   endif()
   cohort_use_precompiled(${target} ${kind})
 endfunction()

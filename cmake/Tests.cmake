@@ -81,6 +81,7 @@ endfunction()
 
 # A test's own code runs once, and optimising it takes a third of its build. What it tests is optimised.
 add_library(cohort_test_options INTERFACE)
+target_compile_options(cohort_test_options INTERFACE -UQT_NO_CAST_FROM_ASCII)  # The console's rule does not apply to tests.
 if(NOT COHORT_FUZZ)
   target_compile_options(cohort_test_options INTERFACE -O0)
 endif()
@@ -91,7 +92,9 @@ macro(_cohort_join_test name)
     add_executable(${program})
     target_include_directories(${program} PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/moc)
     target_link_libraries(${program} PRIVATE cohort_test_program cohort_test_paths fmt::fmt Qt6::Test cohort_options cohort_test_options)
-    target_compile_options(${program} PRIVATE "SHELL:-include program/test_program.h")
+    if(CMAKE_DISABLE_PRECOMPILE_HEADERS)  # Otherwise the precompiled header includes it. GCC allows nothing before that.
+      target_compile_options(${program} PRIVATE "SHELL:-include program/test_program.h")
+    endif()
     cmake_language(EVAL CODE "cmake_language(DEFER CALL _cohort_unite_tests ${program})")
   endif()
   _cohort_add_mocs(${program} ${ARG_SOURCES})

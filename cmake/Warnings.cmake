@@ -1,8 +1,17 @@
 # One interface target that carries the compiler's warnings, hardening, sanitizers and counters of coverage.
 add_library(cohort_options INTERFACE)
 target_compile_options(cohort_options INTERFACE
-  -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wshadow -Wold-style-cast
+  -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wold-style-cast
   -Woverloaded-virtual -Wnon-virtual-dtor -fstack-protector-strong -fno-omit-frame-pointer)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  target_compile_options(cohort_options INTERFACE
+    -Wshadow=local  # Plain -Wshadow also reports the enumerators of scoped enums.
+    -Wno-subobject-linkage  # In a unity build, GCC takes every source for a header.
+    -fno-semantic-interposition  # Otherwise position-independent code cannot inline its own functions.
+    --param=ggc-min-heapsize=1048576)  # GCC collects no garbage below 1 GB.
+else()
+  target_compile_options(cohort_options INTERFACE -Wshadow)
+endif()
 if(COHORT_WERROR)
   target_compile_options(cohort_options INTERFACE -Werror)
 endif()
@@ -12,6 +21,7 @@ target_link_options(cohort_options INTERFACE -Wl,--as-needed)
 # Every function of a library is found when a program starts: not when a failure calls it for the first
 # time, and nothing is left to be overwritten later.
 target_link_options(cohort_options INTERFACE -Wl,-z,relro,-z,now)
+target_link_options(cohort_options INTERFACE -Wl,--build-id)  # --version prints it.
 target_compile_definitions(cohort_options INTERFACE _GLIBCXX_ASSERTIONS)
 if(NOT COHORT_SANITIZE AND NOT CMAKE_BUILD_TYPE STREQUAL "Debug")
   # What is shipped: the C library checks the lengths that it knows, a stack cannot jump over its guard

@@ -41,7 +41,7 @@ def estimate_steps(build: Path, steps: list[str]) -> dict[str, float]:
     for step in steps:
         if step not in commands:
             costs[step] = OTHER_STEP_S
-        elif ".pch" in step:
+        elif step.endswith(".gch"):
             costs[step] = PRECOMPILED_STEP_S
         else:
             is_optimized = re.findall(r" -O(\d)", " -O0" + commands[step]["command"])[-1] != "0"

@@ -20,6 +20,7 @@
 #include "services/catalog/command.h"
 #include "values.h"
 
+#ifdef __clang__
 namespace cohort::precompiled {
 
 /// Exists only to instantiate templates and is never called. See standard.h.
@@ -64,3 +65,4 @@ inline bool instantiate_texts(std::string& text, std::string_view view, Bytes& b
 }
 
 }  // namespace cohort::precompiled
+#endif

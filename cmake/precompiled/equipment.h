@@ -11,6 +11,7 @@
 #include "stations/message_log.h"
 #include "stations/secs/message.h"
 
+#ifdef __clang__
 namespace cohort::precompiled {
 
 /// Exists only to instantiate templates and is never called. See standard.h.
@@ -23,3 +24,4 @@ inline void instantiate_equipment() {
 }
 
 }  // namespace cohort::precompiled
+#endif

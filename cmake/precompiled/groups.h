@@ -5,6 +5,7 @@
 #include "platform/wire/message_fields.h"
 #include "standard.h"
 
+#ifdef __clang__
 namespace cohort::precompiled {
 
 /// Exists only to instantiate templates and is never called. See standard.h.
@@ -14,3 +15,4 @@ inline void instantiate(wire::Message& a, wire::Message& b) {
 }
 
 }  // namespace cohort::precompiled
+#endif

@@ -16,6 +16,7 @@
 #include "console/models/state/plant_event.h"
 #include "console/models/state/shell_state.h"
 
+#ifdef __clang__
 namespace cohort::precompiled {
 
 /// Exists only to instantiate templates and is never called. See standard.h.
@@ -26,3 +27,4 @@ inline void instantiate_console() {
 }
 
 }  // namespace cohort::precompiled
+#endif

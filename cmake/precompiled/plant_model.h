@@ -7,6 +7,7 @@
 #include "stations/model/plant_model.h"
 #include "stations/model/station_model.h"
 
+#ifdef __clang__
 namespace cohort::precompiled {
 
 /// Exists only to instantiate templates and is never called. See standard.h.
@@ -15,3 +16,4 @@ inline void instantiate_model() {
 }
 
 }  // namespace cohort::precompiled
+#endif

@@ -3,6 +3,8 @@
 
 #include <QtTest>
 
+#include "program/test_program.h"
+
 // Qt Test includes headers that name parameters __N and __P. In an extending precompiled header,
 // clang 19 then forgets the system macros of these names, unless they are defined again.
 #pragma push_macro("__N")

@@ -17,6 +17,7 @@
 #include "services/plant_book/plant_book.h"
 #include "services/running/member/service_member.h"
 
+#ifdef __clang__
 namespace cohort::precompiled {
 
 /// Exists only to instantiate templates and is never called. See standard.h.
@@ -30,3 +31,4 @@ inline void instantiate_services() {
 }
 
 }  // namespace cohort::precompiled
+#endif

@@ -23,9 +23,11 @@
 #include <variant>
 #include <vector>
 
+#ifdef __clang__
 namespace cohort::precompiled {
 
-/// Instantiates common templates once, instead of in every source. Never called.
+/// Instantiates common templates once, instead of in every source. Never called. GCC does not store
+/// instantiations in a precompiled header, and would repeat them in every source.
 inline void instantiate(std::string& text, std::vector<std::string>& texts,
                         std::set<std::string>& names, std::map<std::string, std::string>& table) {
   text =
@@ -41,3 +43,4 @@ inline void instantiate(std::string& text, std::vector<std::string>& texts,
 }
 
 }  // namespace cohort::precompiled
+#endif

@@ -4,9 +4,12 @@
 #include <sstream>
 
 #include "asio.h"
+#include "qt_test.h"
+
+// GCC would compile the fixtures' coroutines into every test, even one that does not use them.
+#ifdef __clang__
 #include "common.h"
 #include "platform/net/runtime.h"
-#include "qt_test.h"
 #include "unit/core/plant.h"
 #include "unit/tools/tool_house.h"
 
@@ -23,3 +26,4 @@ inline void instantiate(boost::asio::io_context& context, const std::string& tex
 }
 
 }  // namespace cohort::precompiled
+#endif

@@ -22,7 +22,8 @@ bool& counting();
 template <typename T>
 std::string_view type_name() {
   std::string_view words = __PRETTY_FUNCTION__;
-  words = words.substr(0, words.rfind(']'));
+  // GCC appends the meaning of std::string_view after a semicolon.
+  words = words.substr(0, words.find_first_of(";]"));
   return words.substr(words.rfind(':') + 1);
 }
 

@@ -212,7 +212,7 @@ void DurableLog::begin(ProcessId member, GroupId id, const Group& group) {
   record.kind = Kind::kBegin;
   record.sender = member;
   record.flag = !logs_here(group);
-  for (const auto& [update, ahead] : ahead_) record.ahead += ahead.group == group.name ? 1 : 0;
+  for (const auto& [update, ahead] : ahead_) record.ahead += ahead.group == group.name ? 1U : 0U;
   if (record.ahead > 0) COHORT_PROBE("durable.begins_behind_what_was_written_ahead");
   beginning_[{group.name, member}] = {next_beginning_++, false};
   write(group.name, record, nullptr);
@@ -262,13 +262,13 @@ void DurableLog::on_logged(std::size_t rank, const wire::Logged& logged) {
 
 bool DurableLog::durable(const Waiting& waiting) const {
   std::size_t marked = 0;
-  for (const SiteLog& log : site_logs_) marked += log.has_marker(waiting.epoch) ? 1 : 0;
+  for (const SiteLog& log : site_logs_) marked += log.has_marker(waiting.epoch) ? 1U : 0U;
   const bool oldest = site_logs_.front().has_marker(waiting.epoch);
   if (COHORT_MUTANT("durable_at_one")) return site_logs_[rank_].logged[rank_] >= waiting.id.number;
   if (!is_quorum(marked, members_.size(), oldest)) return false;
   std::size_t logged = 0;
   for (std::size_t rank : waiting.loggers) {
-    logged += site_logs_[rank].logged[rank_] >= waiting.id.number ? 1 : 0;
+    logged += site_logs_[rank].logged[rank_] >= waiting.id.number ? 1U : 0U;
   }
   return 2 * logged > waiting.loggers.size();
 }

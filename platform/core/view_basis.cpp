@@ -22,7 +22,7 @@ bool ViewBasis::holds(SiteLife life) const {
 
 bool ViewBasis::has_quorum(const std::set<SiteId>& sites) const {
   std::size_t present = 0;
-  for (const SiteLife& member : members) present += sites.contains(member.site) ? 1 : 0;
+  for (const SiteLife& member : members) present += sites.contains(member.site) ? 1U : 0U;
   if (COHORT_MUTANT("minority_continues")) return present > 0;
   return is_quorum(present, members.size(), sites.contains(members.front().site));
 }

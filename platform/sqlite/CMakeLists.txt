@@ -1,4 +1,4 @@
 cohort_add_library(sqlite LAYER sqlite
   SOURCES connection.cpp connection.h
   DEPS base
-  EXTERNAL SQLite::SQLite3)
+  EXTERNAL SQLite3::SQLite3)

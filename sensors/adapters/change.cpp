@@ -13,12 +13,10 @@ namespace cohort::sensors {
 namespace {
 
 /// What most readings have in common with the one before them takes no room.
-enum Flag : std::uint8_t {
-  kQualityBits = 0x03,
-  kSameTimeError = 0x04,
-  kSameValueError = 0x08,
-  kShortValue = 0x10,  ///< a whole number of ten-thousandths
-};
+constexpr unsigned kQualityBits = 0x03;
+constexpr unsigned kSameTimeError = 0x04;
+constexpr unsigned kSameValueError = 0x08;
+constexpr unsigned kShortValue = 0x10;  ///< a whole number of ten-thousandths
 constexpr double kShort = 10'000;
 constexpr double kShortMost = 1e9;
 

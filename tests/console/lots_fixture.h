@@ -21,12 +21,12 @@ inline FabInfo fab() {
   add("ETC1", "etcher", "Etch");
   add("ETC2", "etcher", "Etch");
   const auto step = [](const char* recipe, const char* family, const char* area, qint64 hours) {
-    RouteStep step;
-    step.recipe = QString::fromLatin1(recipe);
-    step.family = QString::fromLatin1(family);
-    step.area = QString::fromLatin1(area);
-    step.workMs = hours * kHourMs;
-    return step;
+    RouteStep result;
+    result.recipe = QString::fromLatin1(recipe);
+    result.family = QString::fromLatin1(family);
+    result.area = QString::fromLatin1(area);
+    result.workMs = hours * kHourMs;
+    return result;
   };
   const RouteStep coat = step("coat-12", "track", "Coat", 1);
   const RouteStep etch = step("etch-oxide", "etcher", "Etch", 2);

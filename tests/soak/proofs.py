@@ -157,7 +157,7 @@ def history_seeds(progress: Result) -> Step:
 
 
 def run_tests(*words: str) -> Step:
-    return run_script(r"\d+ tests failed out of \d+", *words)
+    return run_script(r"\d+% tests passed.* out of \d+", *words)
 
 
 def sanitizers(_: Result) -> Step:

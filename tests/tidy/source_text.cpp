@@ -21,7 +21,7 @@ std::size_t find_or_end(std::string_view text, std::string_view what, std::size_
 std::size_t literal_end(std::string_view text, std::size_t at) {
   const char quote = text[at];
   std::size_t i = at + 1;
-  while (i < text.size() && text[i] != quote && text[i] != '\n') i += text[i] == '\\' ? 2 : 1;
+  while (i < text.size() && text[i] != quote && text[i] != '\n') i += text[i] == '\\' ? 2U : 1U;
   return std::min(i, text.size());
 }
 

@@ -218,7 +218,7 @@ Result<bool> Forwarder::State::forward() {
   report.delivered += readings->size();
   report.refused += rejected->count;
   if (rejected->count > 0) report.rejection = printable_line(rejected->reason);
-  report.losses += page->is_after_a_loss ? 1 : 0;
+  report.losses += page->is_after_a_loss ? 1U : 0U;
   note_incidents(*page);
   report.newest = readings->back().reading.time;
   report.has_all = readings->size() < kPageReadings;  // the store had no more

@@ -10,9 +10,9 @@ cohort_add_library(simulation LAYER services HOT
 
 # Inlining the small functions on the event path saves about 10 %, and dropping bounds and stack checks another 10 %.
 # The checks stay on in code that reads files or runs in a live plant, and in the other presets.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND NOT COHORT_SANITIZE AND NOT COHORT_COVERAGE)
+if(NOT COHORT_SANITIZE AND NOT COHORT_COVERAGE)
   add_library(cohort_quick_events INTERFACE)
-  target_compile_options(cohort_quick_events INTERFACE -O3 "SHELL:-mllvm -inline-threshold=1000"
+  target_compile_options(cohort_quick_events INTERFACE -O3 "$<IF:$<CXX_COMPILER_ID:GNU>,-finline-limit=1000,SHELL:-mllvm -inline-threshold=1000>"
     -U_GLIBCXX_ASSERTIONS -fno-stack-protector -fomit-frame-pointer)
   foreach(target cohort_dispatcher cohort_simulation)
     # Link the options as a library so that they come after those of cohort_options.

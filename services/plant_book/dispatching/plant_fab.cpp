@@ -249,7 +249,7 @@ void FabBuilder::add_lot_type(const Product& product) {
 /// Adds the transfer to a step. Lots with the same step and areas can share a vehicle.
 void FabBuilder::add_transfer(const Product& product, const stations::Route& route,
                               std::uint16_t number) {
-  const std::size_t from = area_of(model_, route, number - 1U);
+  const std::size_t from = area_of(model_, route, static_cast<std::uint16_t>(number - 1));
   const std::size_t to = area_of(model_, route, number);
   const auto at = static_cast<std::uint32_t>(fab_.steps.size());
   Step step;

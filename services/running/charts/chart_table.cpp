@@ -97,7 +97,7 @@ void skip_run(ChartState& state, const ChartProgress& progress, const std::strin
 }
 
 /// Stores the excursion. Consecutive violations extend the same one.
-const Excursion& keep_excursion(ChartStatus& status, Excursion excursion) {
+void keep_excursion(ChartStatus& status, Excursion excursion) {
   std::vector<Excursion>& all = status.excursions;
   if (!all.empty() && all.back().last_good_run == excursion.last_good_run) {
     // Scheduling may have dropped the earlier lots, or may not have answered this time.
@@ -111,7 +111,7 @@ const Excursion& keep_excursion(ChartStatus& status, Excursion excursion) {
     all.pop_back();
   }
   if (all.size() >= kMaxExcursions) all.erase(all.begin());
-  return all.emplace_back(std::move(excursion));
+  all.push_back(std::move(excursion));
 }
 
 void report_violation(ChartState& state, const ChartProgress& progress, const spc::RunSample& run) {
@@ -121,8 +121,8 @@ void report_violation(ChartState& state, const ChartProgress& progress, const sp
   if (!progress.keeps_results || run.is_imported) {
     return raise_alarm(state.violation_alarm, summary + advice);
   }
-  const Excursion& excursion =
-      keep_excursion(status, find_excursion(state.last_good_run, run, progress.passages));
+  keep_excursion(status, find_excursion(state.last_good_run, run, progress.passages));
+  const Excursion& excursion = status.excursions.back();
   const std::string label = "; lots since the last good run: ";
   const std::size_t used = summary.size() + label.size() + advice.size();
   const std::size_t room = alarms::kMaxTextBytes - std::min(used, alarms::kMaxTextBytes);

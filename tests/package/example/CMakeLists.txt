@@ -1,5 +1,5 @@
 # A project of your own: a service on Cohort, its program, and its test on a simulated plant.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(greeting CXX)
 
 find_package(cohort 0.1 REQUIRED)

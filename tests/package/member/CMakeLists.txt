@@ -1,5 +1,5 @@
 # A program that uses Cohort through FetchContent, add_subdirectory or find_package (docs/guide/first-steps.md).
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(member CXX)
 
 if(FROM STREQUAL "git")

@@ -66,7 +66,7 @@ class TstPlantBook : public QObject {
     QCOMPARE(applied.orders[0].kind, OrderKind::kMove);
     QCOMPARE(applied.orders[0].to, std::string("C1"));
     work_off(book, minutes(5));
-    const Lot& lot = lot_of(book, "Pa-001");
+    const Lot lot = lot_of(book, "Pa-001");
     QCOMPARE(lot.state, LotState::kFinished);
     QCOMPARE(lot.history.size(), std::size_t{6});
     QCOMPARE(book.book().counters.short_batches, 2u);

@@ -118,7 +118,7 @@ class TstRecipeStates : public QObject {
     QVERIFY(!floor.say(approval("TRACK-9", 'a')).refused);
     QVERIFY(!floor.say(approval("TRACK-7", 'b')).refused);
     QVERIFY(!floor.say(approval("TRACK-9", 'c')).refused);
-    const std::vector<ApprovedBody>& bodies = bodies_of(floor.book.book(), "coat-12");
+    const std::vector<ApprovedBody> bodies = bodies_of(floor.book.book(), "coat-12");
     QCOMPARE(bodies.size(), std::size_t{2});
     QCOMPARE(bodies[0].tool, std::string("TRACK-7"));
     QCOMPARE(bodies[1].body.sha256.front(), 'c');

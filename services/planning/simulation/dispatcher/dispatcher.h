@@ -173,7 +173,8 @@ class Dispatcher {
   Waiting waiting_lot(const Arrival& lot, Ms now) const;
   /// Returns a lot's urgency for a tool with the given setup; lower values are more urgent. Used
   /// for groups that have `by_urgency` set.
-  std::int64_t urgency(const Waiting& lot, std::uint16_t setup, Ms now) const {
+  [[gnu::always_inline]] std::int64_t urgency(const Waiting& lot, std::uint16_t setup,
+                                              Ms now) const {
     if (lot.priority_rank() == 0) return 0;
     if (!indices_) return critical_ratio(lot.due - now, timetable_.work_left(lot.step));
     if (rules_.order == Rule::kShortestNextQueue) return lookahead_->next_queue(lot.step);

@@ -25,9 +25,7 @@ struct Dispatcher::SingleLotView {
       const bool by_length = owner.rules_.order == Rule::kLeastSetup;
       rank.first = by_length ? owner.changeovers_.length(tool.setup, lot.step) : 1;
     }
-    if (group.by_urgency) {
-      [[clang::always_inline]] rank.second = owner.urgency(lot, tool.setup, now);
-    }
+    if (group.by_urgency) rank.second = owner.urgency(lot, tool.setup, now);
     return rank;
   }
   bool outranks_rest(const Waiting& best, const Rank& rank, const Waiting& next) const {

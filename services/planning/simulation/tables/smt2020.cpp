@@ -267,8 +267,8 @@ void Smt2020Reader::read_time(const SmtRow& row, Step& step, const LotSizes& siz
     row.fault("PTIME2", "must not exceed PTIME");
   if (!row.has("PartInterval")) {
     const double times = per == "per_piece" ? wafers : 1;
-    (per == "per_piece" && sizes_vary ? step.per_wafer : step.process) = {
-        row.length("PTIME", "PTUNITS", times).value_or(0), half_width(times)};
+    Distribution& process = per == "per_piece" && sizes_vary ? step.per_wafer : step.process;
+    process = {row.length("PTIME", "PTUNITS", times).value_or(0), half_width(times)};
     step.interval = row.length("BatchInterval", "BatchIntUnits").value_or(0);
     return;
   }
