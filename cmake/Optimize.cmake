@@ -20,7 +20,7 @@ function(cohort_mark_hot target)
   endif()
 endfunction()
 
-# Light optimization saves a quarter of the compile time. Nothing that cohortd links is cold, because the linker might
+# Light optimization shortens the build. Nothing that cohortd links is cold, because the linker might
 # take a template's code from there.
 function(cohort_mark_cold target layer)
   if(COHORT_LAYER_${layer}_FOLDER MATCHES "^platform/" AND NOT layer STREQUAL "examples")
