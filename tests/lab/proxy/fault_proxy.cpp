@@ -121,7 +121,7 @@ void FaultProxy::on_accepted(Tcp::socket socket) {
   }
   ++state_->counters.connections;
   auto connection = std::make_shared<ProxyConnection>(state_, std::move(socket), *target);
-  connections_.remove_if([](const auto& connection) { return connection->over(); });
+  connections_.remove_if([](const auto& each) { return each->over(); });
   connections_.push_back(connection);
   connection->start();
 }
