@@ -21,7 +21,7 @@ for (const [file, read] of [
   console.log(`${ok ? 'ok' : 'WRONG'}: ${file}: ${found}${ok ? '' : `, not ${expected}`}`);
 }
 const moments = (await connection.runAndReadAll(`SELECT typeof(any_value(time)),
-  count(*) FILTER (epoch_us(time) = time_ns // 1000) FROM read_parquet('sample.parquet')`)).getRows()[0];
-const ok = moments.join(' ') === 'TIMESTAMP WITH TIME ZONE 250000';
+  count(*) FILTER (epoch_ns(time) = time_ns) FROM read_parquet('sample.parquet')`)).getRows()[0];
+const ok = moments.join(' ') === 'TIMESTAMPTZ_NS 250000';
 console.log(`${ok ? 'ok' : 'WRONG'}: moments are ${moments.join(', ')} of them right`);
 process.exit(failed || !ok ? 1 : 0);
