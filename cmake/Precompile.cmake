@@ -6,7 +6,8 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   set(CMAKE_CXX_COMPILE_OPTIONS_USE_PCH -Xclang -include-pch -Xclang <PCH_FILE>)
 else()
   # Without this option, ccache would not see the headers inside a precompiled header, and would return outdated objects.
-  list(APPEND CMAKE_CXX_COMPILE_OPTIONS_USE_PCH -fpch-deps)
+  # GCC crashes if the option is given without -MD.
+  string(PREPEND CMAKE_DEPFILE_FLAGS_CXX "-fpch-deps ")
 endif()
 
 # A header's code may refer to libraries that a program does not link. mold drops the unused functions before it checks

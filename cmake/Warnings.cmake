@@ -6,6 +6,7 @@ target_compile_options(cohort_options INTERFACE
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(cohort_options INTERFACE
     -Wshadow=local  # Plain -Wshadow also reports the enumerators of scoped enums.
+    -Wno-maybe-uninitialized  # The optimizer reports moves of std::expected.
     -Wno-subobject-linkage  # In a unity build, GCC takes every source for a header.
     -fno-semantic-interposition  # Otherwise position-independent code cannot inline its own functions.
     --param=ggc-min-heapsize=1048576)  # GCC collects no garbage below 1 GB.
