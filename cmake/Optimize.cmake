@@ -30,7 +30,7 @@ function(cohort_mark_cold target layer)
   if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
     list(APPEND options "SHELL:-mllvm -inline-threshold=0" "SHELL:-mllvm -inlinehint-threshold=0")
   elseif(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
-    list(APPEND options -munroll-only-small-loops -mvzeroupper)  # -O2 implies these, and they must match the precompiled header.
+    list(APPEND options -munroll-only-small-loops -mvzeroupper)  # These must match the precompiled header.
   endif()
   if(NOT COHORT_QUICK)
     target_compile_options(${target} PRIVATE "$<$<CONFIG:RelWithDebInfo>:${options}>")
