@@ -92,7 +92,7 @@ macro(_cohort_join_test name)
     add_executable(${program})
     target_include_directories(${program} PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/moc)
     target_link_libraries(${program} PRIVATE cohort_test_program cohort_test_paths fmt::fmt Qt6::Test cohort_options cohort_test_options)
-    if(CMAKE_DISABLE_PRECOMPILE_HEADERS)  # Otherwise the precompiled header includes it. GCC allows nothing before that.
+    if(CMAKE_DISABLE_PRECOMPILE_HEADERS)  # Otherwise it is in the precompiled header, which GCC must see first.
       target_compile_options(${program} PRIVATE "SHELL:-include program/test_program.h")
     endif()
     cmake_language(EVAL CODE "cmake_language(DEFER CALL _cohort_unite_tests ${program})")

@@ -6,10 +6,10 @@ target_compile_options(cohort_options INTERFACE
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(cohort_options INTERFACE
     -Wshadow=local  # Plain -Wshadow also reports the enumerators of scoped enums.
-    -Wno-maybe-uninitialized  # The optimizer reports moves of std::expected.
-    -Wno-subobject-linkage  # In a unity build, GCC takes every source for a header.
+    -Wno-maybe-uninitialized  # It has false positives when a std::expected is moved.
+    -Wno-subobject-linkage  # In a unity build, GCC treats the included sources as headers.
     -fno-semantic-interposition  # Otherwise position-independent code cannot inline its own functions.
-    --param=ggc-min-heapsize=1048576)  # GCC collects no garbage below 1 GB.
+    --param=ggc-min-heapsize=1048576)  # Skip garbage collection in units that need less than 1 GB.
 else()
   target_compile_options(cohort_options INTERFACE -Wshadow)
 endif()

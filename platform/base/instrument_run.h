@@ -22,7 +22,7 @@ bool& counting();
 template <typename T>
 std::string_view type_name() {
   std::string_view words = __PRETTY_FUNCTION__;
-  // GCC appends the meaning of std::string_view after a semicolon.
+  // GCC lists typedef expansions after a semicolon.
   words = words.substr(0, words.find_first_of(";]"));
   return words.substr(words.rfind(':') + 1);
 }

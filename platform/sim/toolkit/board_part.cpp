@@ -39,7 +39,8 @@ class BoardPart final : public ToolPart {
   bool idle() const override { return under_way_.count() == 0; }
 
  private:
-  /// Call this in its own statement: compilers evaluate arguments in different orders.
+  /// Draws a random board. Call it in a separate statement, because argument evaluation order is
+  /// unspecified.
   std::string board() { return rng_.chance(0.5) ? "jobs" : "results"; }
   client::Message thing() {
     client::Message message;

@@ -96,7 +96,7 @@ std::string Flows::edit(Random& random) {
                                 "instructions", "mask", "tool", "rename"});
   const std::string description = fmt::format("{} at operation {}", kind, row.id);
   if (kind == "insert") {
-    // Drawn separately, because compilers evaluate arguments in different orders.
+    // Draw the position first, because argument evaluation order is unspecified.
     const std::size_t position = random.index(flow.size() + 1);
     insert(random, flow, position, make_operation(random));
   }
