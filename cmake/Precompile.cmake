@@ -25,24 +25,28 @@ endif()
 # link. Installed libraries cannot use it, because their users do not have the object.
 # EXTENDS reuses another kind's parsed headers and code. Both kinds must have the same optimization level.
 # HEADER precompiles NAME.h instead of KIND.h.
-# GCC supports neither WITH_CODE nor EXTENDS. It skips the kinds that add only Cohort's headers, which save it no time.
+# GCC supports neither WITH_CODE nor EXTENDS, and precompiling Cohort's own headers saves it no time. So with GCC, all kinds
+# with the same libraries use the header of the first of them.
 function(cohort_add_precompiled kind)
   if(CMAKE_DISABLE_PRECOMPILE_HEADERS)
     return()
   endif()
   cmake_parse_arguments(ARG "WITH_CODE" "EXTENDS;HEADER" "" ${ARGN})
+  set(target cohort_precompiled_${kind})
   set(extension pch)
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-    if(NOT ARG_UNPARSED_ARGUMENTS AND NOT kind STREQUAL "standard")
+    get_property(first GLOBAL PROPERTY "COHORT_PRECOMPILED_FOR_${ARG_UNPARSED_ARGUMENTS}")
+    if(first)
+      add_library(${target} ALIAS ${first})
       return()
     endif()
+    set_property(GLOBAL PROPERTY "COHORT_PRECOMPILED_FOR_${ARG_UNPARSED_ARGUMENTS}" ${target})
     set(extension gch)
     unset(ARG_EXTENDS)
   endif()
   if(NOT ARG_HEADER)
     set(ARG_HEADER ${kind})
   endif()
-  set(target cohort_precompiled_${kind})
   set(folder ${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/${target}.dir)
   set(file ${folder}/cmake_pch.hxx.${extension})
   file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/no_code.cpp CONTENT "")
@@ -98,6 +102,7 @@ function(cohort_use_precompiled target kind)
   if(NOT TARGET ${header})
     set(header cohort_precompiled_standard)
   endif()
+  get_target_property(header ${header} NAME)  # Resolves an alias.
   target_precompile_headers(${target} REUSE_FROM ${header})
   target_compile_options(${target} PRIVATE -fPIC)  # must match the precompiled header, even for executables
   # GCC rejects a precompiled header unless the source is compiled with the same macros.

@@ -9,6 +9,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     -Wno-maybe-uninitialized  # It has false positives when a std::expected is moved.
     -Wno-subobject-linkage  # In a unity build, GCC treats the included sources as headers.
     -fno-semantic-interposition  # Otherwise position-independent code cannot inline its own functions.
+    -ffold-simple-inlines  # Otherwise unoptimized code instantiates and inlines every std::move and std::forward.
     --param=ggc-min-heapsize=1048576)  # Skip garbage collection in units that need less than 1 GB.
 else()
   target_compile_options(cohort_options INTERFACE -Wshadow)
