@@ -1,7 +1,7 @@
 add_subdirectory(dispatching)
 
 cohort_add_library(dispatch LAYER services INSTRUMENTED
-  SOURCES rules/archive.cpp types/archive.h rules/batch.cpp state/book.cpp state/book.h CUT state/book_codec.cpp state/book_codec.h state/book_fields.h CUT state/route_version_codec.cpp state/route_version_codec.h state/command_codec.cpp rules/change.cpp rules/change.h types/command.h consequence.cpp consequence.h
+  SOURCES rules/archive.cpp types/archive.h rules/batch.cpp state/book.cpp state/book.h CUT state/book_codec.cpp state/book_codec.h state/book_fields.h CUT state/route_version_codec.cpp state/route_version_codec.h state/command_codec.cpp rules/change.cpp rules/change.h types/command.cpp types/command.h consequence.cpp consequence.h
     types/equipment_state.cpp types/equipment_state.h rules/holds.cpp rules/holds.h invariants.cpp types/limits.h rules/load_ports.cpp rules/load_ports.h CUT types/lot.cpp types/lot.h types/hold_facts.cpp types/hold_facts.h state/lot_table.h rules/lots.cpp rules/lots.h
     rules/materials.cpp rules/materials.h rules/model_change.cpp rules/model_change.h
     rules/strict_rules.cpp rules/strict_rules.h rules/change_control.cpp rules/change_control.h state/operation_fields.h

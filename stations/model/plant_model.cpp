@@ -19,6 +19,14 @@ const Part* named(const std::vector<Part>& parts, std::string_view name) {
 
 }  // namespace
 
+PlantModel::PlantModel() = default;
+PlantModel::PlantModel(const PlantModel& other) = default;
+PlantModel::PlantModel(PlantModel&& other) noexcept = default;
+PlantModel& PlantModel::operator=(const PlantModel& other) = default;
+PlantModel& PlantModel::operator=(PlantModel&& other) noexcept = default;
+PlantModel::~PlantModel() = default;
+bool PlantModel::operator==(const PlantModel& other) const = default;
+
 bool Layout::has(std::string_view area) const {
   return std::find(areas.begin(), areas.end(), area) != areas.end();
 }

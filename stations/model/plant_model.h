@@ -196,7 +196,15 @@ struct PlantModel {
   bool has_manual_transport = false;
   std::uint16_t edition = kNoEdition;  ///< The key plant.edition.
   PlantCalendar calendar = {};
-  bool operator==(const PlantModel&) const = default;
+
+  // Defined out of line, so that they are compiled only once (cmake/README.md).
+  PlantModel();
+  PlantModel(const PlantModel& other);
+  PlantModel(PlantModel&& other) noexcept;
+  PlantModel& operator=(const PlantModel& other);
+  PlantModel& operator=(PlantModel&& other) noexcept;
+  ~PlantModel();
+  bool operator==(const PlantModel& other) const;
 
   /// Null: there is none of this name.
   const Station* station(std::string_view name) const;

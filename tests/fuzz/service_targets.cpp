@@ -46,10 +46,12 @@ Target plant_book() {
           {empty_book().encode(), busy_book().encode()}};
 }
 
-template <std::size_t... I>
-std::vector<Bytes> each_command(std::index_sequence<I...>) {
-  return {
-      services::dispatch::encode_command(services::dispatch::Command(std::in_place_index<I>))...};
+std::vector<Bytes> each_command() {
+  std::vector<Bytes> encoded;
+  for (std::size_t kind = 0; kind < services::dispatch::kCommandKinds; ++kind) {
+    encoded.push_back(services::dispatch::encode_command(services::dispatch::Command(kind)));
+  }
+  return encoded;
 }
 
 Target command() {
@@ -65,7 +67,7 @@ Target command() {
             const auto again = PlantBook::decode(book.encode());
             require(again.has_value(), "a command led to a book that breaks its own rules");
           },
-          each_command(std::make_index_sequence<std::variant_size_v<Command>>{})};
+          each_command()};
 }
 
 /// Uses the text as the lists of a track-in, a track-out and a route edit.

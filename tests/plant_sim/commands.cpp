@@ -22,7 +22,7 @@ void for_each_command(const auto& visit) {
   };
   [&]<typename... Commands>(std::type_identity<std::variant<Commands...>>) {
     (visit_named(Commands()), ...);
-  }(std::type_identity<dispatch::Command>());
+  }(std::type_identity<dispatch::CommandVariant>());
 }
 
 class CommandGenerator {

@@ -237,7 +237,7 @@ Result<Command> command_of(const Message& message, std::uint32_t level) {
   };
   [&]<typename... Parts>(std::type_identity<std::variant<Parts...>>) {
     (consider(std::type_identity<Parts>{}), ...);
-  }(std::type_identity<Command>{});
+  }(std::type_identity<dispatch::CommandVariant>{});
   consider_as(std::type_identity<dispatch::ReleaseLots>{}, kStartCommand);
   if (read) return std::move(*read);
   return make_error(Errc::kInvalidArgument,

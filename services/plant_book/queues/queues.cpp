@@ -58,6 +58,13 @@ void sort_unique(auto& values) {
 
 }  // namespace
 
+Queues::Queues() = default;
+Queues::Queues(const Book& book) {
+  rebuild(book);
+}
+Queues::Queues(const Queues& /*other*/) {}
+Queues::~Queues() = default;
+
 Queues& Queues::operator=(const Queues& other) {
   if (this != &other) indexes_ = Indexes();
   return *this;

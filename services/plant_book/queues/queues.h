@@ -59,13 +59,13 @@ class Queues {
  public:
   using Lots = std::vector<WaitingLot>;  ///< Waiting lots, in no particular order.
 
-  Queues() = default;
+  Queues();
   /// Indexes all lots. The book must not change while these queues are in use.
-  explicit Queues(const Book& book) { rebuild(book); }
+  explicit Queues(const Book& book);
   /// A copy starts empty, because the pointers in the source object refer to a different book.
-  Queues(const Queues& /*other*/) {}
+  Queues(const Queues& other);
   Queues& operator=(const Queues& other);
-  ~Queues() = default;
+  ~Queues();
 
   /// Discards the indexes and indexes the whole book.
   void rebuild(const Book& book);

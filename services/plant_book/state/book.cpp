@@ -6,6 +6,14 @@
 
 namespace cohort::services::dispatch {
 
+Book::Book() = default;
+Book::Book(const Book& other) = default;
+Book::Book(Book&& other) noexcept = default;
+Book& Book::operator=(const Book& other) = default;
+Book& Book::operator=(Book&& other) noexcept = default;
+Book::~Book() = default;
+bool Book::operator==(const Book& other) const = default;
+
 bool leads_out(const Book& book, const Order& order) {
   return order.kind == OrderKind::kMove && order.to == book.model.layout.exit();
 }

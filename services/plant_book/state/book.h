@@ -291,7 +291,15 @@ struct Book {
   std::set<std::pair<std::uint16_t, std::uint16_t>> operator_limits;
   /// The plant's own model, if a forecast has lengthened the times in `model`. Not encoded.
   std::shared_ptr<const stations::PlantModel> planned_model;
-  bool operator==(const Book&) const = default;
+
+  // Defined out of line, so that they are compiled only once (cmake/README.md).
+  Book();
+  Book(const Book& other);
+  Book(Book&& other) noexcept;
+  Book& operator=(const Book& other);
+  Book& operator=(Book&& other) noexcept;
+  ~Book();
+  bool operator==(const Book& other) const;
 
   /// Returns the rule set that the book follows at its level and edition.
   ActiveRules rules() const { return {level, model.edition}; }

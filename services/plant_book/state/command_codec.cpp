@@ -38,17 +38,6 @@ struct UnnamedFields {
   void own_text(auto& text) { io(reason(text)); }
 };
 
-template <std::size_t... Places>
-void take_command(wire::ByteReader io, std::size_t kind, Command& command,
-                  std::index_sequence<Places...>) {
-  const auto take = [&]<std::size_t Place>(std::integral_constant<std::size_t, Place>) {
-    using Part = std::variant_alternative_t<Place, Command>;
-    UnnamedFields named{io};
-    if (kind == Place) Part::fields(named, command.emplace<Part>());
-  };
-  (take(std::integral_constant<std::size_t, Places>{}), ...);
-}
-
 /// A job has one entry per lot, and one for values whose lot is unknown.
 constexpr std::size_t kMaxValueGroups = stations::limits::kLotsPerJob + 1;
 
@@ -304,12 +293,13 @@ Bytes encode_command(const Command& command) {
 }
 
 Result<Command> decode_command(ByteView bytes) {
-  constexpr std::size_t kKinds = std::variant_size_v<Command>;
   wire::Decoder in(bytes);
   const std::uint8_t kind = in.u8();
-  if (kind >= kKinds) in.fail("unknown command type");
-  Command command;
-  take_command(wire::ByteReader(in), kind, command, std::make_index_sequence<kKinds>{});
+  if (kind >= kCommandKinds) in.fail("unknown command type");
+  Command command(in.failed() ? std::size_t{0} : kind);
+  wire::ByteReader reader(in);
+  UnnamedFields named{reader};
+  std::visit([&named]<typename Part>(Part& part) { Part::fields(named, part); }, command);
   if (in.left() > 0) {
     appended_fields(wire::ByteReader(in), command);
     if (auto* const done = std::get_if<OrderDone>(&command); done != nullptr && in.left() > 0) {

@@ -11,6 +11,8 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <type_traits>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -604,7 +606,7 @@ struct CompletePm {
 };
 
 /// The place of an alternative is its number in the bytes.
-using Command = std::variant<
+using CommandVariant = std::variant<
     ReleaseLots, ReleasePlan, HoldLot, ReleaseHold, CancelLot, SetPolicy, OrderStarted, OrderDone,
     OrderFailed, Tick, ChangeModel, ResolveLot, SplitLot, MergeLot, ScrapWafers, ReworkLot,
     ExpediteLot, StationCondition, SetStation, DecideReticle, AddBottle, PlaceBottle, WithdrawMove,
@@ -615,6 +617,37 @@ using Command = std::variant<
     AbortStep, UndoTrackOut, ConfirmRun, LabelLot, ImportLots, EditRoute, NoteDataLoss, ResumePlant,
     RecordLostPeriod, CloseLostPeriod, ShiftDueDates, ConfirmClock, UpdateRoutes, LoadRecords,
     CorrectStep, ShipLot, SetAttributes, BlockMaterial, UnblockMaterial, SetMaterialExpiry>;
+
+inline constexpr std::size_t kCommandKinds = std::variant_size_v<CommandVariant>;
+
+/// Returns the index of `Part` among the alternatives, or their number if it is not one of them.
+template <typename Part, typename... Parts>
+consteval std::size_t index_of(std::type_identity<std::variant<Parts...>> /*variant*/) {
+  std::size_t index = 0;
+  static_cast<void>(((std::is_same_v<Part, Parts> || (++index, false)) || ...));
+  return index;
+}
+
+/// Any command. Read it like the variant, with std::get_if() or std::visit().
+///
+/// A variant's constructors and assignments need a number of template instances that is quadratic
+/// in its alternatives, so this class keeps them out of line (cmake/README.md).
+class Command : public CommandVariant {
+ public:
+  Command();
+  template <typename Part, std::size_t kKind = index_of<Part>(std::type_identity<CommandVariant>())>
+    requires(kKind < kCommandKinds)
+  Command(Part part) : Command(kKind) {
+    std::get<kKind>(*this) = std::move(part);
+  }
+  /// Creates the alternative with this index, with default values. Requires: kind < kCommandKinds.
+  explicit Command(std::size_t kind);
+  Command(const Command& other);
+  Command(Command&& other) noexcept;
+  Command& operator=(const Command& other);
+  Command& operator=(Command&& other) noexcept;
+  ~Command();
+};
 
 /// Returns the level that a plant needs for the command, from its type and its fields.
 std::uint32_t level_of(const Command& command);

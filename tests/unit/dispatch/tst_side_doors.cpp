@@ -72,7 +72,7 @@ std::optional<Command> make_command(std::string_view message, Filler& filler) {
   };
   [&]<typename... Parts>(std::type_identity<std::variant<Parts...>>) {
     (consider(std::type_identity<Parts>()), ...);
-  }(std::type_identity<Command>());
+  }(std::type_identity<CommandVariant>());
   return made;
 }
 
