@@ -95,6 +95,25 @@ class TstSchedulingLog : public QObject {
     QVERIFY(hosts.book().active.contains("L1"));
   }
 
+  /// Travelers and lot labels are printed from this reply.
+  void lotDetail_ofALotWhoseStartIsNotDurable_isWithheld() {
+    SchedulingHosts hosts;
+    const auto is_shown = [&hosts](const char* lot) {
+      scheduling::LotDetail::Question question;
+      question.lot = lot;
+      const auto ask = [&](client::Process& process) {
+        return scheduling::ask<scheduling::LotDetail>(process, question);
+      };
+      return hosts.run_client<scheduling::LotDetail>(ask).has_value();
+    };
+    QVERIFY(hosts.serve() && hosts.start_lot("L1"));
+    QVERIFY(is_shown("L1"));
+    hosts.plant.log_write_time = 1h;
+    QVERIFY(!hosts.start_lot("L2"));
+    QVERIFY(hosts.book().active.contains("L2"));
+    QVERIFY(!is_shown("L2"));
+  }
+
   void commandOfTheLastMember_survives_ifThatMemberStartsLast() {
     for (const std::uint32_t level : {3U, 4U}) {
       SchedulingHosts hosts(level);
