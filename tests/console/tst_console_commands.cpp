@@ -16,6 +16,7 @@
 #include "console/lots_fixture.h"
 #include "console/models/common/sorted_index_model.h"
 #include "console/models/operations/audit_rows.h"
+#include "console/models/operations/command_text.h"
 #include "console/models/operations/form_fields.h"
 #include "console/models/shell/palette.h"
 #include "console/pages/commands/command_dialog.h"
@@ -272,6 +273,18 @@ class TstConsoleCommands : public QObject {
       QCOMPARE(dialog->focusWidget()->objectName(), text("reason"));
       QCOMPARE(toQString(dialog->draft().arguments.at("into")), text("A-2"));
     }
+  }
+
+  void merge_intoAnotherLot_discardsTheExpectedState() {
+    CommandBench bench;
+    CommandDialog* const dialog = bench.open("lots merge", "A-1");
+    Foresight foresight;
+    foresight.act = actId(dialog->draft());
+    foresight.seen = text("waiting at S9 with 10 wafers (#1), into A-2 with 10 wafers (#2)");
+    bench.window.apply({heardAt(70, foresight)});
+    QCOMPARE(dialog->draft().seen, foresight.seen);
+    dialog->findChild<QComboBox*>(text("into"))->setEditText(text("A-3"));
+    QCOMPARE(dialog->draft().seen, QString());
   }
 
   void palette_opensALot_evenAfterACommandOnIt() {

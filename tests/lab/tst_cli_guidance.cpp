@@ -175,6 +175,21 @@ class TstCliGuidance : public QObject {
     QCOMPARE(scrap_after("lots comment GROWN text").exit_code, 0);
   }
 
+  void merge_intoALotThatChangedSinceThePreview_isRefused() {
+    for (const char* lot : {"SOURCE", "TARGET", "OTHER"}) start_idle_lot(lot);
+    const QStringList merge{"lots", "merge", "SOURCE", "--into", "TARGET", "--reason", "r"};
+    const auto preview = [&] {
+      const QByteArray output = plant_->command(merge + QStringList{"--dry-run", "--json"});
+      return QStringList{"--expect", QJsonDocument::fromJson(output)[u"seen"].toString()};
+    };
+    const QStringList outdated = preview();
+    QVERIFY(plant_->succeeds({"lots", "merge", "OTHER", "--into", "TARGET", "--reason", "r"}));
+    const auto refused = plant_->run(merge + outdated);
+    QCOMPARE(refused.exit_code, 1);
+    QVERIFY2(refused.errors.contains("into TARGET with 8 wafers"), refused.errors.constData());
+    QVERIFY(plant_->succeeds(merge + preview()));
+  }
+
   void expect_withoutWafers_comparesOnlyThePlace() {
     start_idle_lot("PLACED");
     QVERIFY(

@@ -99,7 +99,10 @@ void CommandForm::addEditor(const catalog::Field& field, QFormLayout* layout, QW
 
 void CommandForm::edited(Row& row) {
   const QString target = draft_->target;
+  const std::string destination(catalog::text_of(draft_->arguments, "into"));
   store(row);
+  // The expected state of a merge also describes its destination.
+  if (catalog::text_of(draft_->arguments, "into") != destination) draft_->seen.clear();
   if (row.field->presence == catalog::Presence::kOneOf && !row.editor->text().isEmpty()) {
     const QScopedValueRollback updating(isUpdating_, true);
     for (Row& other : rows_) {

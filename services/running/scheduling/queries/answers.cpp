@@ -43,14 +43,23 @@ namespace {
 constexpr std::string_view kBeforeWafers = " with ";
 
 /// Returns a text such as " with 2 wafers (#3fa1)". The checksum covers their identities and slots.
-/// Members below level 6 would take this text for another place, so it is empty there.
-std::string describe_expected_wafers(const dispatch::Book& book, const dispatch::Lot& lot) {
-  if (!book.rules().has(feature::kWaferIdentity)) return {};
+std::string describe_wafers(const dispatch::Lot& lot) {
   std::uint64_t checksum = 0;
   for (const dispatch::Wafer& wafer : lot.wafers)
     checksum = mix64(mix64(mix64(checksum + wafer.lot) + wafer.number) + wafer.slot);
   return fmt::format("{}{} {} (#{:04x})", kBeforeWafers, lot.wafers.size(),
                      lot.wafers.size() == 1 ? "wafer" : "wafers", checksum & 0xffff);
+}
+
+/// Describes the wafers of `lot`, and those of the destination if `change` is a merge. Members
+/// below level 6 would take this text for another place, so it is empty there.
+std::string describe_expected_wafers(const dispatch::Book& book, const dispatch::Lot& lot,
+                                     const wire::Message& change) {
+  if (!book.rules().has(feature::kWaferIdentity)) return {};
+  const dispatch::Lot* const destination = book.lot(change.text("into"));
+  if (destination == nullptr) return describe_wafers(lot);
+  return fmt::format("{}, into {}{}", describe_wafers(lot), destination->id,
+                     describe_wafers(*destination));
 }
 
 constexpr std::size_t kRecipesPerAnswer = 50;
@@ -359,7 +368,7 @@ Message foresee(const dispatch::PlantBook& book, const Message& question, dispat
   if (change.has(kOperationField)) answer.step = change.integer("step");
   const Lot* const lot = book.book().lot(change.text("lot"));
   if (lot != nullptr)
-    answer.seen = dispatch::place_of(*lot) + describe_expected_wafers(book.book(), *lot);
+    answer.seen = dispatch::place_of(*lot) + describe_expected_wafers(book.book(), *lot, change);
   answer.changed = changed_since(book.book(), change).value_or("");
   return wire::to_message(answer);
 }
@@ -370,7 +379,8 @@ std::optional<std::string> changed_since(const Book& book, const Message& change
   if (seen.empty() || lot == nullptr) return {};
   // A value that names no wafers is compared by its place alone.
   const std::size_t cut = seen.find(kBeforeWafers);
-  const std::string wafers = cut == std::string::npos ? "" : describe_expected_wafers(book, *lot);
+  const std::string wafers =
+      cut == std::string::npos ? "" : describe_expected_wafers(book, *lot, change);
   const bool has_moved = dispatch::has_moved_on(*lot, wafers.empty() ? seen : seen.substr(0, cut));
   if (!has_moved && seen.ends_with(wafers)) return {};
   return dispatch::format_text<dispatch::texts::kLotChanged>(book.level, lot->id, seen,
