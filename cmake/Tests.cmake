@@ -27,8 +27,10 @@ function(cohort_add_test name)
     list(APPEND ARG_LABEL platform)
     cohort_label_needs(platform ${name})
   endif()
+  # By default, Qt Test aborts a function after 300 s, whatever CTest allows. It should fire first, because it prints the stack.
+  math(EXPR function_timeout_ms "950 * ${ARG_TIMEOUT}")
   set_tests_properties(${name} PROPERTIES LABELS "${ARG_LABEL}" TIMEOUT ${ARG_TIMEOUT}
-    ENVIRONMENT "QT_QPA_PLATFORM=offscreen;XDG_RUNTIME_DIR=${PROJECT_BINARY_DIR}/xdg")
+    ENVIRONMENT "QT_QPA_PLATFORM=offscreen;XDG_RUNTIME_DIR=${PROJECT_BINARY_DIR}/xdg;QTEST_FUNCTION_TIMEOUT=${function_timeout_ms}")
 endfunction()
 
 # Adds the targets in `ARGN` to LABEL-tests, which builds what the tests with that label run.
