@@ -47,9 +47,9 @@ Target plant_book() {
 }
 
 std::vector<Bytes> each_command() {
-  std::vector<Bytes> encoded;
-  for (std::size_t kind = 0; kind < services::dispatch::kCommandKinds; ++kind) {
-    encoded.push_back(services::dispatch::encode_command(services::dispatch::Command(kind)));
+  std::vector<Bytes> encoded(services::dispatch::kCommandKinds);
+  for (std::size_t kind = 0; kind < encoded.size(); ++kind) {
+    encoded[kind] = services::dispatch::encode_command(services::dispatch::Command(kind));
   }
   return encoded;
 }
