@@ -51,8 +51,8 @@ std::string describe_wafers(const dispatch::Lot& lot) {
                      lot.wafers.size() == 1 ? "wafer" : "wafers", checksum & 0xffff);
 }
 
-/// Describes the wafers of `lot`, and those of the destination if `change` is a merge. Members
-/// below level 6 would take this text for another place, so it is empty there.
+/// Describes the wafers of `lot` and, for a merge, those of the destination. Returns an empty
+/// string below level 6, because older members would treat the text as part of the lot's location.
 std::string describe_expected_wafers(const dispatch::Book& book, const dispatch::Lot& lot,
                                      const wire::Message& change) {
   if (!book.rules().has(feature::kWaferIdentity)) return {};
