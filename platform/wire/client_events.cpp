@@ -2,6 +2,7 @@
 /// client_protocol.cpp.
 #include <algorithm>
 
+#include "platform/base/variant_index.h"
 #include "platform/wire/client_fields.h"
 #include "platform/wire/client_protocol.h"
 
@@ -188,7 +189,7 @@ std::size_t append_delivery(Bytes& out, const Deliver& deliver, ByteView payload
   out.resize(begin + max_head_bytes);
   UncheckedEncoder head{&out[begin + kRecordLengthBytes]};
   fields::Writer<UncheckedEncoder> io{head};
-  io.byte(fields::kind_of<Deliver>(std::type_identity<ClientEvent>{}));
+  io.byte(1 + kVariantIndex<ClientEvent, Deliver>);
   fields::describe_head(io, deliver);
   io.rest(payload.size() - part.size());
   io.number(part.size());
@@ -202,7 +203,7 @@ std::size_t append_delivery(Bytes& out, const Deliver& deliver, ByteView payload
   for (std::size_t at = part.size(); at < payload.size(); at += part.size()) {
     part = payload.subspan(at, std::min(payload.size() - at, part_bytes));
     bytes += fields::append_framed(out, [part](Encoder& to) {
-      to.u8(fields::kind_of<DeliverPart>(std::type_identity<ClientEvent>{}));
+      to.u8(1 + kVariantIndex<ClientEvent, DeliverPart>);
       to.bytes(part);
     });
   }

@@ -151,14 +151,6 @@ void order(Io& io, typename Io::template Ref<Order> x) {
   io.choice(x, Order::kCausal, Order::kGlobal);
 }
 
-/// The kind of a record: 1 + its index in the variant.
-template <typename Record, typename... Records>
-constexpr std::uint8_t kind_of(std::type_identity<std::variant<Records...>>) {
-  std::uint8_t kind = 1;
-  const bool found = ((std::is_same_v<Record, Records> || (++kind, false)) || ...);
-  return found ? kind : std::uint8_t{0};
-}
-
 /// Reads the record kind (1 + index in the variant) and the record of that kind. A record with a
 /// payload takes over the memory of `spare`.
 template <typename Variant, std::size_t... Index>

@@ -9,7 +9,7 @@ cohort_add_library(dispatch LAYER services INSTRUMENTED
     rules/queue_time.cpp rules/queue_time.h queues/queues.cpp queues/queues.h rules/recipe_states.cpp rules/recipe_states.h rules/release_plan.cpp rules/release_plan.h CUT report.cpp report.h
     rules/routes.cpp rules/routes.h rules/rules.cpp rules/rules.h queues/dispatch_candidates.cpp queues/dispatch_candidates.h rules/station_states.cpp rules/station_states.h state/stockers.cpp state/stockers.h queues/admission_gate.cpp queues/admission_gate.h rules/wafers.cpp rules/wafers.h why.cpp dispatch_list.cpp dispatch_list.h types/words.h
     types/body_facts.h types/enums.h types/plant_report.h types/replicated_texts.h rules/stalls.cpp rules/stalls.h
-    CUT rules/permits.cpp rules/permits.h rules/recovery.cpp rules/recovery.h rules/lost_periods.cpp rules/lost_periods.h types/start_state.h
+    CUT rules/permits.cpp rules/permits.h rules/recovery.cpp rules/recovery.h rules/lost_periods.cpp rules/lost_periods.h types/start_state.h types/recovery_commands.h types/station_commands.h
     rules/attachments.cpp types/attachments.h rules/measurements.cpp rules/measurements.h types/lot_values.h rules/level4_wafer_means.cpp rules/level4_wafer_means.h
     state/station_table.cpp state/station_table.h queues/place_index.cpp queues/place_index.h
     CUT rules/eligibility.cpp rules/eligibility.h rules/lot_flow.cpp rules/lot_flow.h rules/tool_usage.cpp rules/tool_usage.h

@@ -8,6 +8,7 @@
 #include <variant>
 
 #include "console/models/state/plant_state.h"
+#include "platform/base/variant_index.h"
 
 namespace cohort::console {
 
@@ -108,15 +109,10 @@ struct PlantEvent {
       body;
 };
 
-/// The place of that kind in the event's variant.
-template <typename Body, std::size_t kAt = 0>
+/// Returns the index of `Body` in the event's variant.
+template <typename Body>
 constexpr std::size_t kindOf() {
-  using Bodies = decltype(PlantEvent::body);
-  if constexpr (std::is_same_v<std::variant_alternative_t<kAt, Bodies>, Body>) {
-    return kAt;
-  } else {
-    return kindOf<Body, kAt + 1>();
-  }
+  return kVariantIndex<decltype(PlantEvent::body), Body>;
 }
 
 /// Several kinds, a bit for each.

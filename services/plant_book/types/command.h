@@ -11,7 +11,6 @@
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <type_traits>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -20,6 +19,7 @@
 #include "platform/base/feature_table.h"
 #include "platform/base/levels.h"
 #include "platform/base/result.h"
+#include "platform/base/variant_index.h"
 #include "services/plant_book/types/archive.h"
 #include "services/plant_book/types/attachments.h"
 #include "services/plant_book/types/chart_checks.h"
@@ -30,9 +30,9 @@
 #include "services/plant_book/types/lot_values.h"
 #include "services/plant_book/types/manual_commands.h"
 #include "services/plant_book/types/record_commands.h"
+#include "services/plant_book/types/recovery_commands.h"
 #include "services/plant_book/types/route_edit.h"
-#include "services/plant_book/types/start_state.h"
-#include "stations/host/recipe_format.h"
+#include "services/plant_book/types/station_commands.h"
 #include "stations/job_results.h"
 #include "stations/model/plant_model.h"
 
@@ -328,233 +328,6 @@ struct UseLevel {
   static void fields(auto& io, auto& x) { io.own(x.level); }
 };
 
-// ---- stations, materials, vehicles, recipes
-
-/// A station has reported its condition.
-struct StationCondition {
-  std::string station;
-  Condition condition = Condition::kUp;
-  PlantTime at_ms = 0;
-
-  static void fields(auto& io, auto& x) { io.own(x.station, x.condition, x.at_ms); }
-};
-/// A person sets a station's state; if it works, from the end of its job on. The state
-/// unscheduled-down takes the lots back at once (permits.h).
-struct SetStation {
-  std::string station;
-  EquipmentState state = EquipmentState::kStandby;
-  std::string reason;
-
-  static constexpr const char* kCommand = "set-station";
-  static void fields(auto& io, auto& x) {
-    io("station", x.station), io("state", x.state), io("reason", x.reason);
-  }
-};
-/// A person has inspected a reticle, or takes it out of use.
-struct DecideReticle {
-  std::string reticle;
-  bool is_fit = false;
-  std::string reason;
-
-  static constexpr const char* kCommand = "decide-reticle";
-  static void fields(auto& io, auto& x) {
-    io("reticle", x.reticle), io("fit", x.is_fit), io("reason", x.reason);
-  }
-};
-/// A bottle comes out of the cold, into the stock.
-struct AddBottle {
-  std::string bottle;
-  std::string resist;
-  std::int64_t microlitres = 0;
-  PlantTime expires_in_ms = 0;  ///< 0: never
-
-  static constexpr const char* kCommand = "add-bottle";
-  static void fields(auto& io, auto& x) {
-    io("bottle", x.bottle), io("resist", x.resist), io.thousandths("ml", x.microlitres);
-    io("expires_in_ms", x.expires_in_ms);
-  }
-};
-/// A bottle stands at a track from now on, or is thrown away.
-struct PlaceBottle {
-  std::string bottle;
-  std::string station;  ///< empty: thrown away
-
-  static constexpr const char* kCommand = "place-bottle";
-  static void fields(auto& io, auto& x) { io("bottle", x.bottle), io("station", x.station); }
-};
-/// Regular: the move ends as soon as its carriers are safe; if no carrier was fetched yet, its lots
-/// wait again. By force: its lots are held at once, until a person reports their place.
-struct WithdrawMove {
-  std::uint64_t order = 0;
-  bool by_force = false;
-  std::string reason;
-
-  static constexpr const char* kCommand = "withdraw-move";
-  static void fields(auto& io, auto& x) {
-    io("order", x.order), io("by_force", x.by_force), io("reason", x.reason);
-  }
-};
-struct SetVehicleLevel {
-  std::string vehicle;
-  std::string level;  ///< a word of VehicleLevel
-
-  static constexpr const char* kCommand = "vehicle-level";
-  static void fields(auto& io, auto& x) { io("vehicle", x.vehicle), io("level", x.level); }
-};
-/// What runs by the recipe is finished.
-struct SetRecipe {
-  std::string recipe;
-  RecipeState state = RecipeState::kReleased;
-  std::string reason;
-
-  static constexpr const char* kCommand = "set-recipe";
-  static void fields(auto& io, auto& x) {
-    io("recipe", x.recipe), io("state", x.state), io("reason", x.reason);
-  }
-};
-
-/// A recipe's body, as one kind of tool has it, is the approved one from now on.
-struct ApproveBody {
-  std::string recipe;
-  std::string tool;  ///< the kind
-  stations::BodyFormat format = stations::BodyFormat::kText;
-  std::uint64_t size = 0;
-  std::string sha256;  ///< empty: none is approved any more
-  std::string reason;
-  std::string who;  ///< set by the service operators
-
-  static constexpr const char* kCommand = "approve-recipe";
-  static void fields(auto& io, auto& x) {
-    io("recipe", x.recipe), io("tool", x.tool), io("format", x.format), io("size", x.size);
-    io("sha256", x.sha256), io("reason", x.reason), io("who", x.who);
-  }
-};
-
-/// From now on the members keep archives.
-struct KeepArchive {
-  ArchiveRules rules;
-
-  static void fields(auto& io, auto& x) { io.own(x.rules.lots, x.rules.steps, x.rules.kept_ms); }
-};
-
-/// What the plant knows of a tool's load ports has changed.
-struct SetLoadPorts {
-  std::string station;
-  std::uint8_t ports = 0;  ///< 0: carriers are brought to its area
-
-  static constexpr Feature kFeature = feature::kLoadPorts;
-  static void fields(auto& io, auto& x) { io.own(x.station, x.ports); }
-};
-
-/// A tool does not take carriers that are on their way to its load ports. For people, without
-/// effect on decisions.
-struct CarriersRefused {
-  std::uint64_t move = 0;  ///< the order that brings them
-  std::string station;
-  std::string reason;  ///< empty: it takes them
-
-  static constexpr Feature kFeature = feature::kLoadPorts;
-  static void fields(auto& io, auto& x) { io.own(x.move, x.station), io.own_text(x.reason); }
-};
-
-// ---- start permits and recovery (permits.h, recovery.h)
-
-/// A request to start a job that its station does not know. The book permits or ends the order.
-struct PermitStart {
-  std::uint64_t order = 0;
-  std::int64_t memory_since_ns = 0;  ///< identity of the station's memory; zero if unknown
-  PlantTime valid_ms = 0;            ///< maximum delay until the start reaches the station
-
-  static constexpr Feature kFeature = feature::kPermits;
-  static void fields(auto& io, auto& x) { io.own(x.order, x.memory_since_ns, x.valid_ms); }
-};
-/// A report that the permitted start definitely did not happen.
-struct ReturnPermit {
-  std::uint64_t order = 0;
-
-  static constexpr Feature kFeature = feature::kPermits;
-  static void fields(auto& io, auto& x) { io.own(x.order); }
-};
-/// A refusal that needs a person's attention: the order fails unstarted, and its lots are held.
-struct OrderRejected {
-  std::uint64_t order = 0;
-  std::string reason;
-
-  static constexpr Feature kFeature = feature::kPermits;
-  static void fields(auto& io, auto& x) { io.own(x.order), io.own_text(x.reason); }
-};
-/// A report of a total restart, after which every tool's records must be read.
-struct BeginRecovery {
-  std::uint64_t life = 0;
-
-  static constexpr Feature kFeature = feature::kPermits;
-  static void fields(auto& io, auto& x) { io.own(x.life); }
-};
-/// A report that the plant has restarted from a backup, or without some hosts' logs.
-struct NoteDataLoss {
-  std::int64_t restore_id = 0;  ///< Identifies the restore. Zero if the data was not restored.
-  bool pauses = false;          ///< True to start no jobs until ResumePlant.
-
-  static constexpr Feature kFeature = feature::kChangeControl;
-  static void fields(auto& io, auto& x) { io.own(x.restore_id, x.pauses); }
-};
-/// An engineer's confirmation that the plant model is current again after a data loss.
-struct ResumePlant {
-  /// Tools that were connected or made manual after the restored state.
-  catalog::TextList switched_tools = {};
-  std::string reason;
-
-  static constexpr const char* kCommand = "resume-plant";
-  static void fields(auto& io, auto& x) {
-    io("switched_tools", x.switched_tools), io("reason", x.reason);
-  }
-};
-/// A report that entries of a period may be missing, or may have wrong dates.
-struct RecordLostPeriod {
-  std::string cause;  ///< One of catalog::loss.
-  std::int64_t from_ns = 0;
-  std::int64_t until_ns = 0;
-
-  static constexpr Feature kFeature = feature::kLostPeriods;
-  static void fields(auto& io, auto& x) { io.own(x.cause, x.from_ns, x.until_ns); }
-};
-/// An engineer's confirmation that the entries of a lost period have been made up.
-struct CloseLostPeriod {
-  std::uint32_t period = 0;
-  std::string reason;
-
-  static constexpr const char* kCommand = "close-period";
-  static void fields(auto& io, auto& x) { io("period", x.period), io("reason", x.reason); }
-};
-/// A correction that keeps the UTC due dates of the WIP after the host clock was set.
-struct ShiftDueDates {
-  PlantTime by_ms = 0;
-
-  static constexpr Feature kFeature = feature::kClockChecks;
-  static void fields(auto& io, auto& x) { io.own(x.by_ms); }
-};
-/// An engineer's confirmation that the clock is right, although the last entry is dated later.
-struct ConfirmClock {
-  std::string reason;
-
-  static constexpr const char* kCommand = "confirm-clock";
-  static void fields(auto& io, auto& x) { io("reason", x.reason); }
-};
-/// The result of comparing one tool's records with the book.
-struct ReconcileTool {
-  std::string station;
-  bool is_complete = true;           ///< false if records that the tool should have are missing
-  std::int64_t memory_since_ns = 0;  ///< zero if no records were read
-  std::uint64_t jobs_started = 0;
-  std::vector<LostStep> lost_steps = {};
-
-  static constexpr Feature kFeature = feature::kPermits;
-  static void fields(auto& io, auto& x) {
-    auto steps = wire::at_most(kMaxLostSteps, x.lost_steps);
-    io.own(x.station, x.is_complete, x.memory_since_ns, x.jobs_started, steps);
-  }
-};
-
 // ---- process rules (docs/rules/process.md)
 
 /// A decision that an idle lot does not run its next step.
@@ -620,14 +393,6 @@ using CommandVariant = std::variant<
 
 inline constexpr std::size_t kCommandKinds = std::variant_size_v<CommandVariant>;
 
-/// Returns the index of `Part` among the alternatives, or their number if it is not one of them.
-template <typename Part, typename... Parts>
-consteval std::size_t index_of(std::type_identity<std::variant<Parts...>> /*variant*/) {
-  std::size_t index = 0;
-  static_cast<void>(((std::is_same_v<Part, Parts> || (++index, false)) || ...));
-  return index;
-}
-
 /// Any command. Read it like the variant, with std::get_if() or std::visit().
 ///
 /// A variant's constructors and assignments need a number of template instances that is quadratic
@@ -635,10 +400,9 @@ consteval std::size_t index_of(std::type_identity<std::variant<Parts...>> /*vari
 class Command : public CommandVariant {
  public:
   Command();
-  template <typename Part, std::size_t kKind = index_of<Part>(std::type_identity<CommandVariant>())>
-    requires(kKind < kCommandKinds)
-  Command(Part part) : Command(kKind) {
-    std::get<kKind>(*this) = std::move(part);
+  template <AlternativeOf<CommandVariant> Part>
+  Command(Part part) : Command(kVariantIndex<CommandVariant, Part>) {
+    std::get<kVariantIndex<CommandVariant, Part>>(*this) = std::move(part);
   }
   /// Creates the alternative with this index, with default values. Requires: kind < kCommandKinds.
   explicit Command(std::size_t kind);
