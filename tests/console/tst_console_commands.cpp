@@ -280,7 +280,8 @@ class TstConsoleCommands : public QObject {
     CommandDialog* const dialog = bench.open("lots merge", "A-1");
     Foresight foresight;
     foresight.act = actId(dialog->draft());
-    foresight.seen = text("waiting at S9 with 10 wafers (#1), into A-2 with 10 wafers (#2)");
+    foresight.seen =
+        text("waiting at S9 with 10 wafers (#1), into A-2 held at S9 with 1 wafer (#2)");
     bench.window.apply({heardAt(70, foresight)});
     QCOMPARE(dialog->draft().seen, foresight.seen);
     dialog->findChild<QComboBox*>(text("into"))->setEditText(text("A-3"));

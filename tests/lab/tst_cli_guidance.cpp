@@ -182,12 +182,32 @@ class TstCliGuidance : public QObject {
       const QByteArray output = plant_->command(merge + QStringList{"--dry-run", "--json"});
       return QStringList{"--expect", QJsonDocument::fromJson(output)[u"seen"].toString()};
     };
-    const QStringList outdated = preview();
+    const auto refusal = [&](const char* destination, const QStringList& expectation) {
+      const auto result = plant_->run(
+          QStringList{"lots", "merge", "SOURCE", "--into", destination, "--reason", "r"} +
+          expectation);
+      return result.exit_code == 1 ? result.errors : QByteArray();
+    };
+    QStringList outdated = preview();
+    QVERIFY(refusal("OTHER", outdated).contains("not for a merge into lot OTHER"));
+    QVERIFY(refusal("TARGE", outdated).contains("lot 'TARGE' is unknown"));
     QVERIFY(plant_->succeeds({"lots", "merge", "OTHER", "--into", "TARGET", "--reason", "r"}));
-    const auto refused = plant_->run(merge + outdated);
-    QCOMPARE(refused.exit_code, 1);
-    QVERIFY2(refused.errors.contains("into TARGET with 8 wafers"), refused.errors.constData());
+    QVERIFY(refusal("TARGET", outdated).contains("lot TARGET has changed"));
+    outdated = preview();
+    QVERIFY(plant_->succeeds({"lots", "hold", "TARGET", "--reason", "r"}));
+    QVERIFY(refusal("TARGET", outdated).contains("is now held at S1 with 8 wafers"));
     QVERIFY(plant_->succeeds(merge + preview()));
+  }
+
+  void expect_withAnEmptyValue_warnsInTheEdition() {
+    set_edition(true);
+    start_idle_lot("EMPTY");
+    const QStringList hold{"lots", "hold", "EMPTY", "--reason", "r", "--expect", ""};
+    const auto strict = plant_->run(QStringList{"--strict"} + hold);
+    QVERIFY2(strict.errors.contains("--expect has no effect if it is empty"), strict.errors);
+    QCOMPARE(strict.exit_code, 2);
+    set_edition(false);
+    QVERIFY(plant_->succeeds(QStringList{"--strict"} + hold));
   }
 
   void expect_withoutWafers_comparesOnlyThePlace() {

@@ -3,6 +3,7 @@
 #include <CLI/CLI.hpp>
 #include <utility>
 
+#include "platform/base/editions.h"
 #include "services/clients/authorization/session_file.h"
 
 namespace cohort::cli {
@@ -12,6 +13,11 @@ namespace {
 bool is_option_given(const CLI::App& command, const std::string& name) {
   const CLI::Option* const option = command.get_option_no_throw(name);
   return option != nullptr && !option->empty();
+}
+
+bool is_global_option_given(const CLI::App& command, const std::string& name) {
+  const CLI::App* const parent = command.get_parent();
+  return parent == nullptr ? is_option_given(command, name) : is_global_option_given(*parent, name);
 }
 
 /// Adds a warning whose condition can only be evaluated once the plant file has been read.
@@ -31,6 +37,12 @@ bool lacks_operators_service(const config::PlantFile& plant) {
 bool has_login_session(const config::PlantFile& plant) {
   return !lacks_operators_service(plant) &&
          services::operators::read_session(services::operators::session_path(plant.plant.name));
+}
+
+/// Without the edition, the warning would make an existing script with --strict fail.
+bool reports_empty_expectation(const config::PlantFile& plant) {
+  constexpr StrictRule kEmptyExpectation{2027};
+  return kEmptyExpectation.is_in(plant.plant.edition);
 }
 
 /// Only changes to one lot, alarm or service member compare the current state with --expect.
@@ -60,7 +72,11 @@ void add_shared_option_rules(const CLI::App& command, const std::string& path,
     rules.ignored("--site").ignored("--socket");
     if (!path.starts_with("cohort tool ")) rules.ignored("--timeout");
   }
-  if (!invocation.seen.empty()) add_expect_rules(command, invocation);
+  if (!invocation.seen.empty()) {
+    add_expect_rules(command, invocation);
+  } else if (invocation.changes && is_global_option_given(command, "--expect")) {
+    warn_for_plant(invocation, reports_empty_expectation, "--expect has no effect if it is empty");
+  }
   if (invocation.changes && is_option_given(command, "--by")) {
     warn_for_plant(invocation, has_login_session,
                    "--by has no effect while you are logged in; your user name is recorded");

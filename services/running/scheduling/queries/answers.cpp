@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "platform/base/instrument.h"
 #include "platform/base/limits.h"
 #include "platform/base/rng.h"
 #include "platform/base/text.h"
@@ -41,6 +42,8 @@ namespace {
 
 /// Separates a lot's place from its wafers in the value for --expect.
 constexpr std::string_view kBeforeWafers = " with ";
+/// Precedes the destination of a merge in that value.
+constexpr std::string_view kBeforeDestination = ", into ";
 
 /// Returns a text such as " with 2 wafers (#3fa1)". The checksum covers their identities and slots.
 std::string describe_wafers(const dispatch::Lot& lot) {
@@ -51,15 +54,27 @@ std::string describe_wafers(const dispatch::Lot& lot) {
                      lot.wafers.size() == 1 ? "wafer" : "wafers", checksum & 0xffff);
 }
 
-/// Describes the wafers of `lot` and, for a merge, those of the destination. Returns an empty
-/// string below level 6, because older members would treat the text as part of the lot's location.
-std::string describe_expected_wafers(const dispatch::Book& book, const dispatch::Lot& lot,
-                                     const wire::Message& change) {
-  if (!book.rules().has(feature::kWaferIdentity)) return {};
+/// Returns the value for --expect: the state of `lot` and, for a merge, of the destination. Below
+/// level 6 it is only the lot's place, because older members would treat the rest as part of that.
+std::string describe_expectation(const dispatch::Book& book, const dispatch::Lot& lot,
+                                 const wire::Message& change) {
+  if (!book.rules().has(feature::kWaferIdentity)) return dispatch::place_of(lot);
+  std::string text = dispatch::place_of(lot) + describe_wafers(lot);
   const dispatch::Lot* const destination = book.lot(change.text("into"));
-  if (destination == nullptr) return describe_wafers(lot);
-  return fmt::format("{}, into {}{}", describe_wafers(lot), destination->id,
-                     describe_wafers(*destination));
+  if (destination == nullptr || COHORT_MUTANT("merge_destination_unchecked")) return text;
+  return fmt::format("{}{}{} {}{}", text, kBeforeDestination, destination->id,
+                     dispatch::place_of(*destination), describe_wafers(*destination));
+}
+
+/// Returns a message if `lot` differs from `seen`. A value without wafers is compared by its place.
+std::optional<std::string> compare_lot(const dispatch::Book& book, const dispatch::Lot& lot,
+                                       const std::string& seen) {
+  const std::size_t cut =
+      book.rules().has(feature::kWaferIdentity) ? seen.find(kBeforeWafers) : std::string::npos;
+  const std::string wafers = cut == std::string::npos ? "" : describe_wafers(lot);
+  if (!dispatch::has_moved_on(lot, seen.substr(0, cut)) && seen.ends_with(wafers)) return {};
+  return dispatch::format_text<dispatch::texts::kLotChanged>(book.level, lot.id, seen,
+                                                             dispatch::place_of(lot) + wafers);
 }
 
 constexpr std::size_t kRecipesPerAnswer = 50;
@@ -367,8 +382,7 @@ Message foresee(const dispatch::PlantBook& book, const Message& question, dispat
   answer.consequence = *line;
   if (change.has(kOperationField)) answer.step = change.integer("step");
   const Lot* const lot = book.book().lot(change.text("lot"));
-  if (lot != nullptr)
-    answer.seen = dispatch::place_of(*lot) + describe_expected_wafers(book.book(), *lot, change);
+  if (lot != nullptr) answer.seen = describe_expectation(book.book(), *lot, change);
   answer.changed = changed_since(book.book(), change).value_or("");
   return wire::to_message(answer);
 }
@@ -377,14 +391,16 @@ std::optional<std::string> changed_since(const Book& book, const Message& change
   const std::string seen = change.text("seen");
   const Lot* const lot = book.lot(change.text("lot"));
   if (seen.empty() || lot == nullptr) return {};
-  // A value that names no wafers is compared by its place alone.
-  const std::size_t cut = seen.find(kBeforeWafers);
-  const std::string wafers =
-      cut == std::string::npos ? "" : describe_expected_wafers(book, *lot, change);
-  const bool has_moved = dispatch::has_moved_on(*lot, wafers.empty() ? seen : seen.substr(0, cut));
-  if (!has_moved && seen.ends_with(wafers)) return {};
-  return dispatch::format_text<dispatch::texts::kLotChanged>(book.level, lot->id, seen,
-                                                             dispatch::place_of(*lot) + wafers);
+  const std::size_t cut =
+      book.rules().has(feature::kWaferIdentity) ? seen.find(kBeforeDestination) : std::string::npos;
+  if (auto message = compare_lot(book, *lot, seen.substr(0, cut))) return message;
+  // A merge into an unknown lot is refused with its own cause.
+  const Lot* const destination = book.lot(change.text("into"));
+  if (cut == std::string::npos || destination == nullptr) return {};
+  const std::string rest = seen.substr(cut + kBeforeDestination.size());
+  if (!rest.starts_with(destination->id + " "))
+    return fmt::format("the preview was not for a merge into lot {}", destination->id);
+  return compare_lot(book, *destination, rest.substr(destination->id.size() + 1));
 }
 
 LeadingHold leading_hold(const dispatch::Lot& lot, std::span<const dispatch::HoldInEffect> holds) {
