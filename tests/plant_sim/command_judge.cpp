@@ -175,6 +175,23 @@ void CommandJudge::check_expectation(const Pending& pending) {
                 format_command(pending.command), seen->step, lot->step);
 }
 
+/// Checks that a previewed merge was accepted only with the wafers that both lots had then.
+void CommandJudge::check_merged_wafers(const Pending& pending) {
+  const auto* const merge = std::get_if<dispatch::MergeLot>(&pending.command);
+  if (merge == nullptr || !pending.previewed) return;
+  const dispatch::Book& previewed = *pending.previewed;
+  if (!previewed.rules().has(feature::kWaferIdentity)) return;
+  context_.count("previewed merges checked");
+  for (const std::string& name : {merge->lot, merge->into}) {
+    const dispatch::Lot* const seen = previewed.lot(name);
+    const dispatch::Lot* const lot = pending.before.lot(name);
+    if (seen == nullptr || lot == nullptr) continue;
+    if (wafer_names(previewed, *seen) == wafer_names(pending.before, *lot)) continue;
+    context_.fail("confirmed", "{} was accepted, but the wafers of {} changed after the preview",
+                  format_command(pending.command), name);
+  }
+}
+
 void CommandJudge::check_refusal(const Pending& pending, const Error& error) {
   const auto* const reticle = std::get_if<dispatch::DecideReticle>(&pending.command);
   const auto* const bottle = std::get_if<dispatch::PlaceBottle>(&pending.command);
@@ -186,6 +203,7 @@ void CommandJudge::check_refusal(const Pending& pending, const Error& error) {
 
 void CommandJudge::confirm(const Pending& pending, const wire::Message& answer) {
   check_expectation(pending);
+  check_merged_wafers(pending);
   Confirmation confirmation{format_command(pending.command), context_.now(), {}};
   for (const wire::Message& order : answer.list("may_start")) {
     confirmation.may_start.insert(static_cast<std::uint64_t>(order.integer("order")));

@@ -71,6 +71,7 @@ class CommandJudge {
   void note_merged_holds(const dispatch::MergeLot& merge, const dispatch::Book& book);
   void confirm(const Pending& pending, const wire::Message& answer);
   void check_expectation(const Pending& pending);
+  void check_merged_wafers(const Pending& pending);
   void check_refusal(const Pending& pending, const Error& error);
   void check_start(const Confirmation& confirmation, const PhysicalJob& job);
   void check_holds(const dispatch::Book& book);

@@ -400,6 +400,7 @@ std::vector<std::string> whole_plant_counts(std::uint64_t first_seed, std::uint6
     for (const std::string& name : Scripts::names()) {
       if (first_seed >= first_seed_with(name)) names.push_back("script " + name);
     }
+    if (first_seed >= kFirstStaleMergeSeed) names.emplace_back("previewed merges checked");
     for (const std::string& name : litho_edit_names()) names.push_back("edit " + name);
   }
   if (first_seed >= kFirstRuleSeed) {

@@ -332,6 +332,7 @@ std::vector<std::string> ingredient_names() {
 }
 
 std::uint64_t first_seed_with(const std::string& ingredient) {
+  if (ingredient == "stale-merge") return kFirstStaleMergeSeed;
   if (ingredient == "calendar") return kFirstCalendarSeed;
   if (contains(kRecordEvents, ingredient)) return kFirstRecordSeed;
   if (ingredient == "sheets" || contains(kSheetEvents, ingredient)) return kFirstSheetSeed;

@@ -61,6 +61,8 @@ inline constexpr std::uint64_t kFirstSheetSeed = 70'000'001;
 inline constexpr std::uint64_t kFirstRecordSeed = 74'000'001;
 /// The first seed that can have the feature `calendar`.
 inline constexpr std::uint64_t kFirstCalendarSeed = 83'000'001;
+/// The first seed that can have the script `stale-merge`.
+inline constexpr std::uint64_t kFirstStaleMergeSeed = 83'500'001;
 inline constexpr auto kSheetEvents =
     std::to_array<std::string_view>({"sheet-start", "sheet-edit", "sheet-update", "sheet-qualify",
                                      "sheet-night", "sheet-paper", "sheet-work"});

@@ -32,6 +32,7 @@ const std::map<std::string, Scripts::Writer>& Scripts::writers() {
       {"count-then-hold", &Scripts::count_then_hold},
       {"mistyped-wait", &Scripts::mistype_wait},
       {"stale-release", &Scripts::release_stale_hold},
+      {"stale-merge", &Scripts::merge_after_change},
       {"conflict", &Scripts::send_conflicting_commands},
       {"preview", &Scripts::preview_command},
       {"scanners-down", &Scripts::stop_scanners},
@@ -241,6 +242,35 @@ Scripts::Actions Scripts::release_stale_hold(Random& random) {
           send(dispatch::HoldLot{lot, "<contamination>"}),
           [=, this] { return people_.send(*stale, random); },
           release(lot, kScriptReason)};
+}
+
+/// Confirms a previewed merge after another user may have scrapped a wafer of either lot.
+Scripts::Actions Scripts::merge_after_change(Random& random) {
+  const Lot& picked = random.pick(cluster_.book().active).second;
+  if (picked.wafers.size() < 4) return {};
+  const std::string parent = picked.id;
+  const std::string child = fmt::format("M{}", random.between(10'000, 99'999));
+  const auto split = [child](const Lot& lot) -> std::optional<GeneratedCommand> {
+    if (lot.state != dispatch::LotState::kHeld) return std::nullopt;
+    return {{dispatch::SplitLot{lot.id, 2, child, kScriptReason}}};
+  };
+  const auto scrap = [](const Lot& lot) -> std::optional<GeneratedCommand> {
+    return {{dispatch::ScrapWafers{lot.id, 1, kScriptReason}}};
+  };
+  const auto merge = std::make_shared<GeneratedCommand>(
+      GeneratedCommand{dispatch::MergeLot{child, parent, kScriptReason}});
+  const Action preview = [=, this] {
+    if (people_.is_busy_with(merge->command)) return false;
+    people_.preview(merge, random);
+    return true;
+  };
+  Actions actions = {send(dispatch::HoldLot{parent, kScriptReason}), send_for(parent, split),
+                     preview, pause(seconds(1))};
+  if (random.chance(0.7)) actions.push_back(send_for(random.pick({parent, child}), scrap));
+  actions.insert(actions.end(),
+                 {[=, this] { return !merge->previewed || people_.send(*merge, random); },
+                  release(parent, kScriptReason), release(child, kScriptReason)});
+  return actions;
 }
 
 Scripts::Actions Scripts::preview_command(Random& random) {

@@ -47,6 +47,7 @@ class Scripts {
   Actions count_then_hold(Random& random);
   Actions mistype_wait(Random& random);
   Actions release_stale_hold(Random& random);
+  Actions merge_after_change(Random& random);
   Actions send_conflicting_commands(Random& random);
   Actions preview_command(Random& random);
   Actions stop_scanners(Random& random);
