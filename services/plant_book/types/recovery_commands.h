@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "platform/base/feature_table.h"
-#include "platform/wire/byte_fields.h"
 #include "services/catalog/text_list.h"
+#include "services/plant_book/types/lot.h"
 #include "services/plant_book/types/start_state.h"
 
 namespace cohort::services::dispatch {
