@@ -142,10 +142,11 @@ void Floor::end(PhysicalJob& job, JobState state, Duration at) {
   on_end(job);
 }
 
-void Floor::fetch_masks(const dispatch::Book& book) {
+void Floor::fetch_materials(const dispatch::Book& book) {
   std::erase_if(ordered_masks_,
                 [&book](const auto& entry) { return !book.orders.contains(entry.first.first); });
   for (const auto& [id, order] : book.orders) {
+    ordered_supplies_[id] = order.supplies;
     if (order.kind != dispatch::OrderKind::kStep) continue;
     for (const std::string& name : order.lots) {
       const dispatch::Lot& lot = book.active.at(name);
@@ -166,6 +167,8 @@ PhysicalJob Floor::prepare(const stations::Job& job, const dispatch::Book& book,
   if (book.orders.contains(order)) {
     physical.supplies = book.orders.at(order).supplies;
     physical.vehicle_area = book.orders.at(order).move.at;
+  } else if (!physical.is_manual && ordered_supplies_.contains(order)) {
+    physical.supplies = ordered_supplies_.at(order);
   }
   for (const std::string& name : job.lots) {
     Carrier& carrier = physical.carriers.emplace_back();

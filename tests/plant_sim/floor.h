@@ -111,8 +111,8 @@ class Floor {
   /// Installs and reconfigures stations to match the model. Existing stations keep their job
   /// histories.
   void install(const stations::PlantModel& model);
-  /// Fetches the masks for the new jobs in `book`. A later edit does not change a job's mask.
-  void fetch_masks(const dispatch::Book& book);
+  /// Fetches the masks and supplies for the jobs in `book`. A later edit does not change a mask.
+  void fetch_materials(const dispatch::Book& book);
   /// Advances all stations to the current time.
   void poll();
   /// Advances the station to the current time and returns it.
@@ -176,6 +176,8 @@ class Floor {
   std::map<std::string, Duration> last_sent_;  ///< Time of the last start request, by job key.
   /// The mask of each open job, by order and lot.
   std::map<std::pair<std::uint64_t, std::string>, std::string> ordered_masks_;
+  /// The reticle and bottle of each order. A start request can arrive after its order was closed.
+  std::map<std::uint64_t, dispatch::Supplies> ordered_supplies_;
   std::set<std::string> keys_without_carrier_;
   std::uint64_t run_count_ = 0;
 };

@@ -143,7 +143,7 @@ void Judge::observe_change() {
   const scheduling::SchedulingState* const state = cluster_.live_state();
   if (!state || std::exchange(observed_position_, state->position()) == state->position()) return;
   const dispatch::Book& book = state->book().book();
-  floor_.fetch_masks(book);
+  floor_.fetch_materials(book);
   if (context_.scenario.has("upgrade") && book.level < context_.options.level)
     context_.upgraded_at = context_.now() + kClockTolerance;
   for (auto& [station, excuse] : excuses_) {
