@@ -429,6 +429,18 @@ class TestLotRecords : public QObject {
     QCOMPARE(line.traced("R-17"), "L:scrapped L:wip");
   }
 
+  void waferScrappedJustBeforeATrackIn_isNotTracedToTheJob() {
+    Line line;
+    line.start("L");
+    line.run("L", 3);
+    QCOMPARE(line.send(ScrapWafers{"L", 0, "broken", {1}}), "ok");
+    QCOMPARE(line.track_in("L"), "ok");
+    QCOMPARE(line.send(ScrapWafers{"L", 0, "broken", {2}}), "ok");
+    std::set<std::string> wafers;
+    for (const auto& row : line.trace("R-17").wafers) wafers.insert(row.wafer);
+    QCOMPARE(fmt::format("{}", fmt::join(wafers, " ")), "L.02 L.03");
+  }
+
   void export_leavesOutUndoneValues_andListsInheritedStepsOnce() {
     Line line;
     line.start("L", "Customer==SUM(A1)");

@@ -282,9 +282,7 @@ Result<void> add_wafers_and_history(const LotSources& sources, const dispatch::L
     answer.scraps.push_back({rows.wafer_name(scrap.wafer), scrap.wafer.slot, scrap.step,
                              scrap.history_size, scrap.at_ms, scrap.reason});
     for (const dispatch::LotNote& note : own->notes) {
-      if (note.kind == dispatch::NoteKind::kScrap && note.at_ms == scrap.at_ms &&
-          note.history_size == scrap.history_size && note.reason == scrap.reason)
-        answer.scraps.back().station = note.station;
+      if (is_note_of(note, scrap)) answer.scraps.back().station = note.station;
     }
   }
   ByteBudget budget(kMaxHistoryBytes);

@@ -9,7 +9,6 @@
 #include <numeric>
 #include <optional>
 #include <set>
-#include <tuple>
 #include <utility>
 
 #include "platform/base/instrument.h"
@@ -161,7 +160,7 @@ class PageTracer {
                       {note.history_size, note.at_ms, {}, last_unfinished_ms}, matches);
       if (job_of(note)) last_unfinished_ms = note.at_ms;
       if (note.kind == dispatch::NoteKind::kScrap && !note.station.empty())
-        scraps_in_steps_.emplace(lot, note.history_size, note.at_ms);
+        scraps_in_steps_[lot].push_back(note);
     }
     for (const dispatch::StepRecord& step : steps) {
       add_if_matching(job_of(step), "completed", {position++, std::nullopt, {}, step.started_ms},
@@ -245,6 +244,12 @@ class PageTracer {
     return source == nullptr || source->finished_ms <= *match.noted_ms;
   }
 
+  bool broke_in_step(std::uint64_t lot, const dispatch::WaferScrap& scrap) {
+    return std::ranges::any_of(scraps_in_steps_[lot], [&scrap](const dispatch::LotNote& note) {
+      return is_note_of(note, scrap);
+    });
+  }
+
   WaferMatches trace_wafer(const dispatch::Lot& holder, const dispatch::Wafer& wafer,
                            const dispatch::WaferScrap* scrap) {
     WaferMatches found;
@@ -253,10 +258,9 @@ class PageTracer {
       const dispatch::WaferMerge* const merge = find_merge(*lot, wafer);
       for (const JobMatch& match : matches_of(*lot)) {
         // If that job was aborted, the one that repeated the step has the same position.
-        const bool broke_in_job =
-            scrap != nullptr && match.position == scrap->history_size &&
-            match.earliest_start_ms <= scrap->at_ms &&
-            scraps_in_steps_.contains({lot->serial, match.position, scrap->at_ms});
+        const bool broke_in_job = scrap != nullptr && match.position == scrap->history_size &&
+                                  match.earliest_start_ms <= scrap->at_ms &&
+                                  broke_in_step(lot->serial, *scrap);
         if (!was_present(match, merge, broke_in_job ? nullptr : scrap)) continue;
         if (found.count++ == 0 || match.job.started < found.first->started) {
           found.first = &match.job;
@@ -327,8 +331,8 @@ class PageTracer {
   std::size_t records_read_ = 0;
   /// The page's range of serial numbers, whose summaries are loaded together.
   std::pair<std::uint64_t, std::uint64_t> summarized_;
-  /// The lot, history size and time of each scrap that happened during a step.
-  std::set<std::tuple<std::uint64_t, std::uint32_t, dispatch::PlantTime>> scraps_in_steps_;
+  /// The notes of the scraps that happened during a step, by lot serial.
+  std::map<std::uint64_t, std::vector<dispatch::LotNote>> scraps_in_steps_;
   // These maps are keyed by serial number.
   std::map<std::uint64_t, const dispatch::Lot*> in_book_;
   std::map<std::uint64_t, std::optional<dispatch::Lot>> archived_;
