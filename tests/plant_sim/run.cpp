@@ -31,6 +31,21 @@ constexpr Duration kDrainTimeout = seconds(10'000);
 /// Time after which the sensor service reports a station as unresponsive.
 constexpr Duration kSilenceTimeout = seconds(10);
 
+/// Returns how long minimum runs may delay the WIP. If a full stocker keeps out the lots that would
+/// complete a run, each step waits until the lot may force a setup (docs/rules/process.md).
+Duration longest_setup_waits(const dispatch::Book& book) {
+  int steps = 0;
+  for (const auto& [id, lot] : book.active) {
+    const stations::Route& route = book.route_of(lot);
+    for (std::uint16_t step = lot.step; step <= route.steps.size(); ++step) {
+      const stations::Family& family =
+          book.model.families[book.model.recipe_at(route, step).family];
+      if (family.setup_table.min_run_lots > 0) ++steps;
+    }
+  }
+  return steps * true_duration(24 * stations::kPlantHour);
+}
+
 std::uint32_t initial_level(const Scenario& scenario, const RunOptions& run) {
   const bool upgrades = scenario.has("upgrade") && run.level == kNewestLevel;
   return upgrades ? scenario.level_before_upgrade() : run.level;
@@ -256,7 +271,7 @@ class Run {
   void drain() {
     context_.trace("all faults have ended");
     is_calm_ = true;
-    const Duration deadline = context_.now() + kDrainTimeout;
+    const Duration deadline = context_.now() + kDrainTimeout + longest_setup_waits(cluster_.book());
     const auto is_empty = [this] {
       return cluster_.live_state() && cluster_.state().book().empty() &&
              judge_.commands().is_idle();
