@@ -118,12 +118,8 @@ Result<dispatch::ArchivedSteps> full_history(const LotArchive* archive, const di
 }
 
 bool is_note_of(const dispatch::LotNote& note, const dispatch::WaferScrap& scrap) {
-  if (note.kind != dispatch::NoteKind::kScrap || note.at_ms != scrap.at_ms ||
-      note.history_size != scrap.history_size)
-    return false;
-  // Commands between two ticks share their time, so only the text ("slots 2, 9 of lot A") differs.
-  const std::string slots = note.text.substr(0, note.text.find(" of lot ")) + ",";
-  return slots.contains(" " + std::to_string(scrap.wafer.slot) + ",");
+  return note.kind == dispatch::NoteKind::kScrap && note.at_ms == scrap.at_ms &&
+         note.history_size == scrap.history_size && note.reason == scrap.reason;
 }
 
 void keep_newest_steps(WaferHistory& history, std::size_t count) {
