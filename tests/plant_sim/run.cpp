@@ -37,7 +37,8 @@ Duration longest_setup_waits(const dispatch::Book& book) {
   int steps = 0;
   for (const auto& [id, lot] : book.active) {
     const stations::Route& route = book.route_of(lot);
-    for (std::uint16_t step = lot.step; step <= route.steps.size(); ++step) {
+    const auto last = static_cast<std::uint16_t>(route.steps.size());
+    for (std::uint16_t step = lot.step; step <= last; ++step) {
       const stations::Family& family =
           book.model.families[book.model.recipe_at(route, step).family];
       if (family.setup_table.min_run_lots > 0) ++steps;
