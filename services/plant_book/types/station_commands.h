@@ -65,8 +65,8 @@ struct PlaceBottle {
   static constexpr const char* kCommand = "place-bottle";
   static void fields(auto& io, auto& x) { io("bottle", x.bottle), io("station", x.station); }
 };
-/// Regular: the move ends as soon as its carriers are safe; if no carrier was fetched yet, its lots
-/// wait again. By force: its lots are held at once, until a person reports their place.
+/// Ends a move as soon as its carriers are safe. If none has been fetched, its lots wait again.
+/// With `by_force`, the lots are held at once, until a person reports their location.
 struct WithdrawMove {
   std::uint64_t order = 0;
   bool by_force = false;

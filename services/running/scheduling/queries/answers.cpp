@@ -42,7 +42,7 @@ namespace {
 
 /// Separates a lot's place from its wafers in the value for --expect.
 constexpr std::string_view kBeforeWafers = " with ";
-/// Precedes the destination of a merge in that value.
+/// Separates the source of a merge from its destination in the value for --expect.
 constexpr std::string_view kBeforeDestination = ", into ";
 
 /// Returns a text such as " with 2 wafers (#3fa1)". The checksum covers their identities and slots.
