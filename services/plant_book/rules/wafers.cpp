@@ -224,13 +224,14 @@ void wait_for_stocker_place(Change& change, Lot& child) {
   (child.state == LotState::kHeld ? child.held_in : child.state) = LotState::kAwaitingMove;
 }
 
-void record_scrap(Book& book, Lot& lot, const std::vector<Wafer>& wafers,
-                  const std::string& reason) {
+void record_scrap(Book& book, Lot& lot, const std::vector<Wafer>& wafers, const std::string& reason,
+                  const std::string& station) {
   book.counters.genealogy.wafers_scrapped += wafers.size();
   if (lot.wafers.empty()) ++book.counters.genealogy.lots_scrapped;
   if (COHORT_MUTANT("scrap_not_recorded")) return;
   for (const Wafer& wafer : wafers) {
-    lot.genealogy.scraps.push_back({wafer, lot.step, history_size(lot), book.now_ms, reason});
+    lot.genealogy.scraps.push_back(
+        {wafer, lot.step, history_size(lot), book.now_ms, reason, station});
   }
 }
 
@@ -240,7 +241,8 @@ Result<void> scrap_wafers(Change& change, Lot& lot, const ScrapWafers& scrap,
   Book& book = change.book;
   const auto broken = take_wafers(book, lot, scrap.wafers, scrap.from_slots);
   if (!broken) return std::unexpected(broken.error());
-  if (book.rules().has(feature::kGenealogy)) record_scrap(book, lot, *broken, scrap.reason);
+  if (book.rules().has(feature::kGenealogy))
+    record_scrap(book, lot, *broken, scrap.reason, station);
   if (book.rules().has(feature::kLotRecords)) change.applied.scrapped_wafers = std::ssize(*broken);
   add_note(
       book, lot, NoteKind::kScrap,

@@ -178,6 +178,12 @@ auto* steps_in(Of<ArchiveContent> auto& content) {
   return part == nullptr ? nullptr : &part->steps;
 }
 
+/// Returns true if the lot has anything that lot_record_fields() lists.
+bool has_record_fields(const Lot& lot) {
+  const auto has_station = [](const WaferScrap& scrap) { return !scrap.station.empty(); };
+  return lot.facts != LotFacts() || std::ranges::any_of(lot.genealogy.scraps, has_station);
+}
+
 /// Returns true if an archive entry has anything that needs feature::kCompleteHistory.
 bool has_complete_history(const ArchiveContent& content) {
   const auto has_details = [](const StepRecord& record) {
@@ -191,7 +197,7 @@ bool has_complete_history(const ArchiveContent& content) {
   if (past == nullptr) return false;
   const Lot& lot = past->lot;
   return !lot.notes.empty() || lot.last_hold != 0 || lot.job != StepDetails() ||
-         !lot.groups.empty() || lot.ids != LotIds() || lot.facts != LotFacts() ||
+         !lot.groups.empty() || lot.ids != LotIds() || has_record_fields(lot) ||
          std::ranges::any_of(lot.history, has_details);
 }
 
@@ -443,7 +449,7 @@ Bytes encode_content(const ArchiveContent& content) {
   if (has_flow) io(past->lot.flow);
   if (has_causes) hold_cause_fields(io, past->lot);
   if (has_history) entry_history_fields(io, content);
-  if (past != nullptr && past->lot.facts != LotFacts()) io(past->lot.facts);
+  if (past != nullptr && has_record_fields(past->lot)) lot_record_fields(io, past->lot);
   return out.take();
 }
 
@@ -471,8 +477,8 @@ Result<ArchiveContent> decode_content(ByteView bytes) {
   if (in.left() > 0) {
     entry_history_fields(io, content);
     if (past != nullptr && in.left() > 0) {
-      io(past->lot.facts);
-      if (past->lot.facts == LotFacts()) in.fail("unexpected bytes after the lot");
+      lot_record_fields(io, past->lot);
+      if (!has_record_fields(past->lot)) in.fail("unexpected bytes after the lot");
     }
     if (!has_complete_history(content)) in.fail("unexpected bytes after the entry");
   }

@@ -15,6 +15,12 @@ void fields(auto& io, Of<LotFacts> auto& x) {
      x.shipment);
 }
 
+/// Lists the parts of a lot that feature::kLotRecords added. Requires: its genealogy came earlier.
+void lot_record_fields(auto& io, Of<Lot> auto& x) {
+  io(x.facts);
+  for (auto& scrap : x.genealogy.scraps) io(scrap.station);
+}
+
 auto holds_with_causes(auto& holds) {
   return wire::elements(limits::kHoldsPerLot, holds,
                         [](auto& each, auto& hold) { each(hold, hold.cause); });
@@ -24,7 +30,9 @@ auto holds_with_causes(auto& holds) {
 void closed_lot_fields(auto& io, Of<Lot> auto& x) {
   io(x.id, x.serial, x.product, x.state, step(x.step), x.finished_ms, x.released_ms);
   io(at_most(limits::kWafersPerLot, x.wafers), x.genealogy, holds_with_causes(x.holds));
-  io(x.last_hold, x.facts, x.earlier.steps, x.earlier.notes, at_most(limits::kMaxNotes, x.notes));
+  io(x.last_hold);
+  lot_record_fields(io, x);
+  io(x.earlier.steps, x.earlier.notes, at_most(limits::kMaxNotes, x.notes));
 }
 void fields(auto& io, Of<AmendedLot> auto& x) {
   closed_lot_fields(io, x.lot);
@@ -49,7 +57,7 @@ void fields(auto& io, Of<MaterialRule> auto& x) {
 
 void record_fields(auto& io, Of<Book> auto& book) {
   for (auto* const lots : {&book.active, &book.past}) {
-    for (auto& [id, lot] : *lots) io(lot.facts);
+    for (auto& [id, lot] : *lots) lot_record_fields(io, lot);
   }
   auto& records = book.records;
   io(records.revision, at_most(cohort::limits::kPayloadBytes, records.basis));

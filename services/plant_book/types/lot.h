@@ -291,6 +291,8 @@ struct WaferScrap {
   std::uint32_t history_size = 0;  ///< steps that the lot had completed by then
   PlantTime at_ms = 0;
   std::string reason;
+  /// The station at which `step` was in progress. Empty if the wafer was scrapped between steps.
+  std::string station = {};
   bool operator==(const WaferScrap&) const = default;
 };
 

@@ -433,7 +433,7 @@ class TestLotRecords : public QObject {
     Line line;
     line.start("L");
     line.run("L", 3);
-    QCOMPARE(line.send(ScrapWafers{"L", 0, "scratched", {1}}), "ok");
+    QCOMPARE(line.send(ScrapWafers{"L", 0, "broken", {1}}), "ok");
     QCOMPARE(line.track_in("L"), "ok");
     QCOMPARE(line.send(ScrapWafers{"L", 0, "broken", {2}}), "ok");
     std::set<std::string> wafers;

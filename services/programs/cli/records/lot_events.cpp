@@ -80,6 +80,8 @@ void add_scraps(const LotRecord& record, std::vector<LotEvent>& events) {
     for (const LotNote& note : lot.notes) {
       if (note.kind != NoteKind::kScrap || note.at_ms != scrap.at_ms || note.step != scrap.step)
         continue;
+      // Commands between two ticks share their time.
+      if (note.reason != scrap.reason || note.station != scrap.station) continue;
       event.utc_ms = note.details.completed_utc_ms;
       event.operation = operation_at(note);
       event.user = note.details.user;

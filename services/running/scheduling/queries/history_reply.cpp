@@ -280,10 +280,7 @@ Result<void> add_wafers_and_history(const LotSources& sources, const dispatch::L
   }
   for (const dispatch::WaferScrap& scrap : lot.genealogy.scraps) {
     answer.scraps.push_back({rows.wafer_name(scrap.wafer), scrap.wafer.slot, scrap.step,
-                             scrap.history_size, scrap.at_ms, scrap.reason});
-    for (const dispatch::LotNote& note : own->notes) {
-      if (is_note_of(note, scrap)) answer.scraps.back().station = note.station;
-    }
+                             scrap.history_size, scrap.at_ms, scrap.reason, scrap.station});
   }
   ByteBudget budget(kMaxHistoryBytes);
   const std::vector<dispatch::LotNote> void_notes = void_notes_in(own->notes);

@@ -151,7 +151,7 @@ class PageTracer {
     matches.push_back(std::move(match));
   }
 
-  void match_records(std::uint64_t lot, const std::vector<dispatch::StepRecord>& steps,
+  void match_records(const std::vector<dispatch::StepRecord>& steps,
                      const std::vector<dispatch::LotNote>& notes, std::uint32_t position,
                      std::vector<JobMatch>& matches) {
     dispatch::PlantTime last_unfinished_ms = 0;
@@ -159,8 +159,6 @@ class PageTracer {
       add_if_matching(job_of(note), "unfinished",
                       {note.history_size, note.at_ms, {}, last_unfinished_ms}, matches);
       if (job_of(note)) last_unfinished_ms = note.at_ms;
-      if (note.kind == dispatch::NoteKind::kScrap && !note.station.empty())
-        scraps_in_steps_[lot].push_back(note);
     }
     for (const dispatch::StepRecord& step : steps) {
       add_if_matching(job_of(step), "completed", {position++, std::nullopt, {}, step.started_ms},
@@ -212,7 +210,7 @@ class PageTracer {
       count_records(all);
       if (all.steps.size() < dispatch::history_size(lot))
         page_.add_warning(incomplete_archive_warning());
-      match_records(lot.serial, all.steps, all.notes, 0, matches);
+      match_records(all.steps, all.notes, 0, matches);
       match_open_job(lot, matches);
       return matches;
     }
@@ -220,12 +218,12 @@ class PageTracer {
       const dispatch::ArchivedSteps earlier = checked(archive_->earlier_history(lot.serial));
       count_records(earlier);
       if (!COHORT_MUTANT("trace_skips_archived_steps"))
-        match_records(lot.serial, earlier.steps, earlier.notes, 0, matches);
+        match_records(earlier.steps, earlier.notes, 0, matches);
       const auto count = static_cast<std::uint32_t>(earlier.steps.size());
       if (count < archived_steps) page_.add_warning(incomplete_archive_warning());
       archived_steps = std::max(archived_steps, count);
     }
-    match_records(lot.serial, lot.history, lot.notes, archived_steps, matches);
+    match_records(lot.history, lot.notes, archived_steps, matches);
     match_open_job(lot, matches);
     return matches;
   }
@@ -244,12 +242,6 @@ class PageTracer {
     return source == nullptr || source->finished_ms <= *match.noted_ms;
   }
 
-  bool broke_in_step(std::uint64_t lot, const dispatch::WaferScrap& scrap) {
-    return std::ranges::any_of(scraps_in_steps_[lot], [&scrap](const dispatch::LotNote& note) {
-      return is_note_of(note, scrap);
-    });
-  }
-
   WaferMatches trace_wafer(const dispatch::Lot& holder, const dispatch::Wafer& wafer,
                            const dispatch::WaferScrap* scrap) {
     WaferMatches found;
@@ -260,7 +252,7 @@ class PageTracer {
         // If that job was aborted, the one that repeated the step has the same position.
         const bool broke_in_job = scrap != nullptr && match.position == scrap->history_size &&
                                   match.earliest_start_ms <= scrap->at_ms &&
-                                  broke_in_step(lot->serial, *scrap);
+                                  !scrap->station.empty();
         if (!was_present(match, merge, broke_in_job ? nullptr : scrap)) continue;
         if (found.count++ == 0 || match.job.started < found.first->started) {
           found.first = &match.job;
@@ -331,8 +323,6 @@ class PageTracer {
   std::size_t records_read_ = 0;
   /// The page's range of serial numbers, whose summaries are loaded together.
   std::pair<std::uint64_t, std::uint64_t> summarized_;
-  /// The notes of the scraps that happened during a step, by lot serial.
-  std::map<std::uint64_t, std::vector<dispatch::LotNote>> scraps_in_steps_;
   // These maps are keyed by serial number.
   std::map<std::uint64_t, const dispatch::Lot*> in_book_;
   std::map<std::uint64_t, std::optional<dispatch::Lot>> archived_;

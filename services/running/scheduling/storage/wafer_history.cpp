@@ -117,11 +117,6 @@ Result<dispatch::ArchivedSteps> full_history(const LotArchive* archive, const di
   return history;
 }
 
-bool is_note_of(const dispatch::LotNote& note, const dispatch::WaferScrap& scrap) {
-  return note.kind == dispatch::NoteKind::kScrap && note.at_ms == scrap.at_ms &&
-         note.history_size == scrap.history_size && note.reason == scrap.reason;
-}
-
 void keep_newest_steps(WaferHistory& history, std::size_t count) {
   if (history.steps.size() <= count) return;
   const auto dropped = static_cast<std::uint32_t>(history.steps.size() - count);

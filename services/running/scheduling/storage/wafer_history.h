@@ -30,10 +30,6 @@ struct WaferHistory {
 /// from its parent lot.
 Result<dispatch::ArchivedSteps> full_history(const LotArchive* archive, const dispatch::Lot& lot);
 
-/// Returns true if `note` records the command that scrapped this wafer. Commands between two ticks
-/// share their time, so a wafer matches the notes of all such scraps that have its reason.
-bool is_note_of(const dispatch::LotNote& note, const dispatch::WaferScrap& scrap);
-
 /// Drops all but the newest `count` steps and the notes before them, and marks the history as
 /// incomplete if any step was dropped.
 void keep_newest_steps(WaferHistory& history, std::size_t count);
