@@ -5,9 +5,11 @@
 
 namespace cohort::plant_sim {
 
-bool Faults::at_busy_tool(Random random, bool is_in_setup, const ToolAction& action, int attempts) {
+bool Faults::at_busy_tool(Random& random, bool is_in_setup, const ToolAction& action,
+                          int attempts) {
   if (!context_.scenario.has("dialects") || attempts == 0) return false;
-  later(random.duration_ms(1, 600), [=, this]() mutable {
+  const Duration delay = random.duration_ms(1, 600);
+  later(delay, [=, this]() mutable {
     std::vector<std::string> busy;
     for (const auto& [id, order] : cluster_.book().orders) {
       const auto setup = cluster_.dialects().setups().find(cluster_.state().key_of(id));

@@ -94,7 +94,7 @@ class Faults {
   using ToolAction = std::function<void(const std::string& tool, Random&)>;
   /// Calls `action` once a dialect tool is setting up or running a job. Returns false if the plant
   /// has no dialects.
-  bool at_busy_tool(Random random, bool is_in_setup, const ToolAction& action, int attempts = 60);
+  bool at_busy_tool(Random& random, bool is_in_setup, const ToolAction& action, int attempts = 60);
   void disconnect(const std::string& name, Duration length);
 
   void later(Duration delay, std::function<void()> action);

@@ -101,7 +101,8 @@ void People::run_experiment(Random random) {
     context_.after(delay += millis(40), [=, this] { send({command}, random); });
   }
   const dispatch::MergeLot merge{child, lot.id, "<experiment>"};
-  context_.after(random.duration_ms(3'000, 15'000), [=, this] { send({merge}, random); });
+  const Duration merge_delay = random.duration_ms(3'000, 15'000);
+  context_.after(merge_delay, [=, this] { send({merge}, random); });
   context_.count("command experiment");
 }
 

@@ -12,6 +12,8 @@
 
 namespace cohort::plant_sim {
 
+/// Compilers evaluate arguments in different orders, so at most one argument of a call may draw
+/// from a stream or copy it. tests/sim/same-digests detects a violation.
 class Random {
  public:
   /// Creates a random stream. Streams with different `purpose` values are independent.

@@ -178,9 +178,8 @@ Scripts::Actions Scripts::reroute_in_zone(Random& random) {
     return lot.route == 0 ? std::nullopt
                           : std::optional(change_to_current_route(cluster_.book(), lot));
   });
-  return before_exposure(
-      *target, {edit(random.chance(0.7) ? "switch-recipe" : "toggle-step", random), change_route},
-      random);
+  const std::string name = random.chance(0.7) ? "switch-recipe" : "toggle-step";
+  return before_exposure(*target, {edit(name, random), change_route}, random);
 }
 
 /// Sends a coated lot to its strip, and then tries to continue without the strip.
@@ -274,8 +273,9 @@ Scripts::Actions Scripts::merge_after_change(Random& random) {
 }
 
 Scripts::Actions Scripts::preview_command(Random& random) {
+  const std::string_view name = random.pick(kLotCommands);
   const auto command = std::make_shared<GeneratedCommand>(
-      generate_command(context_.scenario, random.pick(kLotCommands), cluster_.book(), random));
+      generate_command(context_.scenario, name, cluster_.book(), random));
   people_.preview(command, random);
   return {pause(random.duration_ms(200, 4'000)),
           [=, this] { return !command->previewed || people_.send(*command, random); }};

@@ -99,8 +99,10 @@ class PlantScenarioTest : public QObject {
         "seed 7\nhosts 3\nfeatures mes resist\nat 10 hold 5\nat 9 restore 1\n";
     for (int round = 0; round < 5'000; ++round) {
       std::string text = valid;
-      text.replace(random.index(text.size()), random.index(3), random.index(24),
-                   static_cast<char>(random.index(256)));
+      const std::size_t position = random.index(text.size());
+      const std::size_t removed = random.index(3);
+      const std::size_t inserted = random.index(24);
+      text.replace(position, removed, inserted, static_cast<char>(random.index(256)));
       const auto parsed = parse_scenario(text);
       QVERIFY(!parsed || parse_scenario(format_scenario(*parsed)).value() == *parsed);
     }

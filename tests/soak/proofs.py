@@ -165,6 +165,8 @@ def sanitizers(_: Result) -> Step:
     if step.failures:
         return step
     build("release", "cohort-sim")
+    for preset in ("asan", "release"):
+        build(preset, "cohort-plant-sim")
     return Step(f"{step.figures}; 100 seeds; digests compared", run("tests/sim/same-digests", "build/asan", "build/release", echo=True)[1])
 
 
