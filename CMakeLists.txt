@@ -9,6 +9,7 @@ if(PROJECT_IS_TOP_LEVEL)
 endif()
 option(COHORT_LIBRARY_ONLY "Build only the platform's libraries: no Qt, services, console or tests" ${COHORT_IS_PART})
 option(COHORT_WERROR "Treat warnings as errors" ${PROJECT_IS_TOP_LEVEL})
+option(COHORT_MOLD "Link programs with mold" OFF)
 set(COHORT_PRESET "" CACHE STRING "The name of the preset, which --version prints")
 set(COHORT_SANITIZE "" CACHE STRING "Sanitizers, as for -fsanitize= (empty: none)")
 option(COHORT_FUZZ "Build the fuzzers (needs COHORT_SANITIZE with fuzzer-no-link)" OFF)
@@ -16,6 +17,14 @@ option(COHORT_COVERAGE "Count which lines and branches are reached (tests/covera
 
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
   message(FATAL_ERROR "cohort: ${CMAKE_CXX_COMPILER} is GCC ${CMAKE_CXX_COMPILER_VERSION}; use GCC 16 or later")
+endif()
+
+if(COHORT_MOLD)
+  string(APPEND CMAKE_EXE_LINKER_FLAGS " -fuse-ld=mold")
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+    # Debian 13's mold cannot read the script through which GCC links libatomic. Cohort does not need that library.
+    string(APPEND CMAKE_EXE_LINKER_FLAGS " -fno-link-libatomic")
+  endif()
 endif()
 
 set(CMAKE_CXX_STANDARD 23)

@@ -12,7 +12,7 @@ endif()
 
 # A header's code may refer to libraries that a program does not link. mold drops the unused functions before it checks
 # their references. Coverage counters would keep them.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_EXE_LINKER_FLAGS MATCHES "mold" AND NOT COHORT_COVERAGE)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND COHORT_MOLD AND NOT COHORT_COVERAGE)
   set(COHORT_PRECOMPILED_CODE ON)
   set(COHORT_PRECOMPILED_LINK_OPTIONS -Wl,--gc-sections)
   if(COHORT_SANITIZE)  # The sanitizers' tables keep some unused functions. The other presets check these references.

@@ -1,6 +1,6 @@
 # A linker takes a template's code from the first file that has it. Tests are not optimised, so the libraries come first: then a
 # test runs the code that is shipped, up to four times as fast. Only mold is content with that order.
-if(CMAKE_EXE_LINKER_FLAGS MATCHES "mold")
+if(COHORT_MOLD)
   string(REPLACE "<OBJECTS>" "" CMAKE_CXX_LINK_EXECUTABLE "${CMAKE_CXX_LINK_EXECUTABLE}")
   string(APPEND CMAKE_CXX_LINK_EXECUTABLE " <OBJECTS>")
 endif()
