@@ -5,6 +5,11 @@ if(COHORT_MOLD)
   string(APPEND CMAKE_CXX_LINK_EXECUTABLE " <OBJECTS>")
 endif()
 
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND Qt6_VERSION VERSION_GREATER_EQUAL 6.5)
+  # The QTRY macros of Debian 13's Qt narrow their timeout, and GCC reports that at each use.
+  target_compile_options(cohort_test_options INTERFACE -Wno-conversion)
+endif()
+
 add_library(cohort_test_paths STATIC program/paths.cpp program/paths.h)
 target_include_directories(cohort_test_paths PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_compile_definitions(cohort_test_paths PRIVATE COHORT_SOURCE_DIR="${PROJECT_SOURCE_DIR}" COHORT_BUILD_DIR="${PROJECT_BINARY_DIR}")
