@@ -31,6 +31,9 @@ add_test_precompiled(plant_test services WITH_CODE Boost::headers)
 # The console's headers are precompiled with QT_NO_CAST_FROM_ASCII, which does not apply to tests.
 add_test_precompiled(window_test services WITH_CODE Qt6::Widgets)
 
+# tests/run runs the tests with the label sim at idle priority, so even a short one may wait for minutes.
+set(COHORT_SIM_TIMEOUT 1800)
+
 # Each folder of tests has its own list. Those of the platform have its name as a second label: tests/run begins
 # with them.
 set(COHORT_PLATFORM_TESTS ON)

@@ -41,11 +41,11 @@ function(add_release_scenarios folder level)
     file(STRINGS ${scenario} first_line LIMIT_COUNT 1)
     string(REGEX MATCH "[a-z-]+:" checker "${first_line}")
     add_test(NAME plant_sim_finds_${name} COMMAND cohort-plant-sim replay --level ${level} ${scenario})
-    set_tests_properties(plant_sim_finds_${name} PROPERTIES LABELS sim TIMEOUT 120 PASS_REGULAR_EXPRESSION "failed: ${checker}")
+    set_tests_properties(plant_sim_finds_${name} PROPERTIES LABELS sim TIMEOUT ${COHORT_SIM_TIMEOUT} PASS_REGULAR_EXPRESSION "failed: ${checker}")
     cohort_move_to_second_tier(plant-mutants plant_sim_finds_${name})  # Like a mutant, it tests a checker.
     if(ARGN STREQUAL "ALSO_FIXED")
       add_test(NAME plant_sim_fixed_${name} COMMAND cohort-plant-sim replay ${scenario})
-      set_tests_properties(plant_sim_fixed_${name} PROPERTIES LABELS sim TIMEOUT 120)
+      set_tests_properties(plant_sim_fixed_${name} PROPERTIES LABELS sim TIMEOUT ${COHORT_SIM_TIMEOUT})
     endif()
   endforeach()
 endfunction()
@@ -57,7 +57,7 @@ file(GLOB valid_scenarios CONFIGURE_DEPENDS valid/*.scenario)
 foreach(scenario IN LISTS valid_scenarios)
   get_filename_component(name ${scenario} NAME_WE)
   add_test(NAME plant_sim_accepts_${name} COMMAND cohort-plant-sim replay ${scenario})
-  set_tests_properties(plant_sim_accepts_${name} PROPERTIES LABELS sim TIMEOUT 120)
+  set_tests_properties(plant_sim_accepts_${name} PROPERTIES LABELS sim TIMEOUT ${COHORT_SIM_TIMEOUT})
 endforeach()
 
 add_test(NAME plant_sim_seeds COMMAND cohort-plant-sim run --count 150 --keep-going --coverage)
@@ -82,7 +82,7 @@ set(seed_tests calendars corrections one_host mixed editions wafers sessions man
 list(TRANSFORM seed_tests PREPEND plant_sim_)
 # Seeds from 60,500,001 draw from all features (scenario.h).
 add_test(NAME plant_sim_sample COMMAND cohort-plant-sim run --seed 60500001 --count 8 --keep-going)
-set_tests_properties(${seed_tests} plant_sim_sample plant_sim_sheets PROPERTIES LABELS sim TIMEOUT 1200 PROCESSORS 2)
+set_tests_properties(${seed_tests} plant_sim_sample plant_sim_sheets PROPERTIES LABELS sim TIMEOUT ${COHORT_SIM_TIMEOUT} PROCESSORS 2)
 cohort_move_to_second_tier(plant-seeds ${seed_tests})
 
 # A mutant's seed, scenario or unit test must pass without the mutant, and fail with it.
@@ -102,7 +102,7 @@ foreach(row IN LISTS rows)
     endif()
     add_test(NAME plant_sim_mutant_${mutant}_${checker}
       COMMAND cohort-plant-sim detect ${input} --mutant ${mutant} --checker ${checker})
-    set_tests_properties(plant_sim_mutant_${mutant}_${checker} PROPERTIES LABELS sim TIMEOUT 600)
+    set_tests_properties(plant_sim_mutant_${mutant}_${checker} PROPERTIES LABELS sim TIMEOUT ${COHORT_SIM_TIMEOUT})
     cohort_move_to_second_tier(plant-mutants plant_sim_mutant_${mutant}_${checker})
   else()
     # A failing test, not a configuration error, because finding a seed needs a simulator that builds.

@@ -5,7 +5,7 @@ foreach(folder field design cts jgroups etcd disks regress)
   if(scenarios)
     add_test(NAME scenarios_${folder} COMMAND cohort-sim scenario ${scenarios}
       WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
-    set_tests_properties(scenarios_${folder} PROPERTIES LABELS sim TIMEOUT 300)
+    set_tests_properties(scenarios_${folder} PROPERTIES LABELS sim TIMEOUT ${COHORT_SIM_TIMEOUT})
   else()
     message(FATAL_ERROR "tests/scenarios/${folder} contains no scenarios")
   endif()

@@ -5,8 +5,8 @@ cohort_add_test(tst_checkers_transactions LABEL unit SOURCES tst_checkers_transa
   DEPS sim_checkers)
 cohort_add_test(tst_scenario LABEL unit SOURCES tst_scenario.cpp DEPS sim_scenario)
 # tests/run gives `sim` tests the lowest priority, so the limit allows for time spent waiting for a processor.
-cohort_add_test(tst_crash_pairs LABEL sim TIMEOUT 600 SOURCES tst_crash_pairs.cpp DEPS sim_scenario)
-cohort_add_test(tst_interrupted_histories LABEL sim TIMEOUT 600 SOURCES tst_interrupted_histories.cpp
+cohort_add_test(tst_crash_pairs LABEL sim TIMEOUT ${COHORT_SIM_TIMEOUT} SOURCES tst_crash_pairs.cpp DEPS sim_scenario)
+cohort_add_test(tst_interrupted_histories LABEL sim TIMEOUT ${COHORT_SIM_TIMEOUT} SOURCES tst_interrupted_histories.cpp
   DEPS sim sim_checkers)
 cohort_add_test(tst_shrink LABEL unit SOURCES tst_shrink.cpp DEPS sim_scenario)
 cohort_add_test(tst_explore LABEL unit SOURCES tst_explore.cpp DEPS sim_explore)
