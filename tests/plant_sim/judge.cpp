@@ -108,6 +108,7 @@ void Judge::on_answer(std::uint64_t id, const Result<wire::Message>& answer) {
 void Judge::on_data_loss(Duration since) {
   context_.data_lost_at = context_.data_losses.emplace_back(context_.now());
   lost_jobs_.clear();
+  unverified_since_.clear();
   question_restarts_.clear();
   expected_alarms_.clear();
   shelved_.clear();
@@ -156,6 +157,10 @@ void Judge::observe_change() {
   }
   if (std::exchange(life_, book.recovery.life) != book.recovery.life)
     restarted_at_ = context_.now();
+  std::erase_if(unverified_since_,
+                [&](const auto& entry) { return !book.recovery.unverified.contains(entry.first); });
+  for (const std::string& lot : book.recovery.unverified)
+    unverified_since_.try_emplace(lot, restarted_at_);
   for (const auto& [name, tool] : book.recovery.tools) {
     if (tool.check != dispatch::ToolCheck::kRecordsMissing) continue;
     floor_.install(book.model);
@@ -241,9 +246,11 @@ void Judge::check_questions(const dispatch::Book& book) {
     }
     const auto details = book.recovery.questions.find(id);
     if (details != book.recovery.questions.end() && details->second.is_from_recovery) {
-      // The question can outlast the next restart.
+      // The doubt and the question can each outlast the next restart.
+      const auto since = unverified_since_.find(id);
+      const Duration doubted_at = since == unverified_since_.end() ? restarted_at_ : since->second;
       const Duration restarted_at =
-          question_restarts_.try_emplace(lot.question.order, restarted_at_).first->second;
+          question_restarts_.try_emplace(lot.question.order, doubted_at).first->second;
       if (had_no_records(floor_, station, restarted_at)) {
         exempt("the tool has lost its job records since its last job");
         continue;
