@@ -47,6 +47,7 @@ cohort_add_test(tst_scheduling_log LABEL unit
 cohort_add_test(tst_lot_archive LABEL unit
   SOURCES tst_lot_archive.cpp
   DEPS mini_fab lot_archive_file scheduling dispatch stations wire base)
+cohort_add_test(tst_job_matcher LABEL unit SOURCES tst_job_matcher.cpp DEPS scheduling dispatch stations base)
 cohort_add_test(tst_wafer_history LABEL unit SOURCES tst_wafer_history.cpp DEPS mini_fab lot_archive_file scheduling dispatch stations wire base)
 cohort_add_test(tst_trace LABEL unit SOURCES tst_trace.cpp DEPS mini_fab lot_archive_file scheduling dispatch stations wire base)
 cohort_add_test(tst_measurements LABEL unit SOURCES tst_measurements.cpp service_plant.h

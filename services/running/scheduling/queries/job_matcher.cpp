@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "platform/base/instrument.h"
 #include "services/catalog/scanned_id.h"
 
 namespace cohort::services::scheduling {
@@ -41,10 +42,19 @@ bool JobMatcher::may_be_misdated(const TimeSpan& utc_times) const {
 TimeSpan JobMatcher::trusted_times(const JobView& job) const {
   const TimeSpan recorded = job.utc_times();
   if (!may_be_misdated(recorded)) return recorded;
-  const TimeSpan estimate = estimate_utc(job.plant_times);
-  const bool is_wrong = std::abs(estimate.first_ms - recorded.first_ms) > kMaxDateErrorMs ||
-                        std::abs(estimate.last_ms - recorded.last_ms) > kMaxDateErrorMs;
-  return is_wrong ? estimate : recorded;
+  const auto [latest_start_ms, end_ms] = estimate_utc(job.plant_times);
+  std::int64_t earliest_start_ms = latest_start_ms;
+  if (job.earliest_start_ms && !COHORT_MUTANT("unfinished_job_dated_by_its_end"))
+    earliest_start_ms = std::min(latest_start_ms, estimate_utc_ms(*job.earliest_start_ms));
+  // A recall must not miss a wafer, so a wrong start is replaced by the earliest possible one.
+  const auto corrected = [](std::int64_t utc_ms, std::int64_t first_ms, std::int64_t last_ms) {
+    const bool is_wrong = utc_ms < first_ms - kMaxDateErrorMs || utc_ms > last_ms + kMaxDateErrorMs;
+    const std::int64_t time_ms = is_wrong ? first_ms : utc_ms;
+    return TimeSpan{time_ms, time_ms};
+  };
+  TimeSpan times = corrected(job.details.started_utc_ms, earliest_start_ms, latest_start_ms);
+  times.extend(corrected(job.details.completed_utc_ms, end_ms, end_ms));
+  return times;
 }
 
 std::int64_t JobMatcher::estimate_utc_ms(stations::PlantTime at_ms) const {

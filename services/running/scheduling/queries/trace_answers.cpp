@@ -156,9 +156,15 @@ class PageTracer {
                      std::vector<JobMatch>& matches) {
     dispatch::PlantTime last_unfinished_ms = 0;
     for (const dispatch::LotNote& note : notes) {
-      add_if_matching(job_of(note), "unfinished",
-                      {note.history_size, note.at_ms, {}, last_unfinished_ms}, matches);
-      if (job_of(note)) last_unfinished_ms = note.at_ms;
+      std::optional<JobView> job = job_of(note);
+      if (!job) continue;
+      const bool follows_step =
+          note.history_size > position && note.history_size - position <= steps.size();
+      job->earliest_start_ms =
+          follows_step ? steps[note.history_size - position - 1].started_ms : 0;
+      add_if_matching(job, "unfinished", {note.history_size, note.at_ms, {}, last_unfinished_ms},
+                      matches);
+      last_unfinished_ms = note.at_ms;
     }
     for (const dispatch::StepRecord& step : steps) {
       add_if_matching(job_of(step), "completed", {position++, std::nullopt, {}, step.started_ms},
@@ -176,10 +182,11 @@ class PageTracer {
     if (dispatch::is_over(lot.state) || (!is_running && !is_unknown)) return;
     dispatch::StepDetails details = lot.job;
     details.completed_utc_ms = std::numeric_limits<std::int64_t>::max();
-    const JobView job{lot.step,
-                      is_running ? order->second.station : lot.question.station,
-                      details,
-                      {std::min(lot.since_ms, book_.now_ms), book_.now_ms}};
+    JobView job{lot.step,
+                is_running ? order->second.station : lot.question.station,
+                details,
+                {std::min(lot.since_ms, book_.now_ms), book_.now_ms}};
+    if (!is_running) job.earliest_start_ms = dispatch::last_started_ms(lot);
     add_if_matching(
         job, is_running ? "running" : "unknown",
         {dispatch::history_size(lot), std::nullopt, {}, is_running ? job.plant_times.first_ms : 0},

@@ -37,6 +37,9 @@ struct JobView {
   std::string_view station;
   const dispatch::StepDetails& details;
   TimeSpan plant_times;
+  /// Set if the plant time of the start was not recorded. The job then started between this time
+  /// and the first of `plant_times`.
+  std::optional<dispatch::PlantTime> earliest_start_ms = std::nullopt;
 
   /// Returns an empty span if the record has no UTC times.
   TimeSpan utc_times() const;
