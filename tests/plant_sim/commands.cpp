@@ -372,8 +372,10 @@ class CommandGenerator {
 
   /// Picks an active or closed lot, or a name that an archived lot probably has.
   std::string recorded_lot() {
-    if (random_.chance(0.3))
-      return fmt::format("{}-00{}", name_in(book_.model.products), random_.between(1, 3));
+    if (random_.chance(0.3)) {
+      const int number = random_.between(1, 3);
+      return fmt::format("{}-00{}", name_in(book_.model.products), number);
+    }
     if (!book_.past.empty() && random_.chance(0.5)) return random_.pick(book_.past).first;
     return lot([](const Lot& each) { return history_size(each) > 0; }).id;
   }
