@@ -247,6 +247,17 @@ stations::StartReply Floor::start(const PhysicalJob& physical) {
   if (keys_without_carrier_.contains(job.key)) {
     return {stations::StartOutcome::kRefusedInvalid, "no carrier", station.query(job.key)};
   }
+  // The plant cannot know of a manual job that a data loss has erased, so it may send a vehicle.
+  const auto keeps_carrier = [&](const PhysicalJob* other) {
+    return other->is_manual && other->sent_at >= context_.data_lost_since &&
+           other->sent_at < context_.data_lost_at &&
+           std::ranges::find_first_of(job.lots, other->job.lots) != job.lots.end();
+  };
+  if (physical.is_move() && std::ranges::any_of(running_, keeps_carrier)) {
+    context_.exempt("location", "a vehicle came for a lot whose manual job was lost", job.key);
+    return {stations::StartOutcome::kRefusedBusy, "the carrier is in a tool",
+            station.query(job.key)};
+  }
   Machine& first = station.machines().front();
   const std::string position = first.position();
   auto reply = station.fleet ? station.fleet->start(job, clock()) : first.start(job, clock());

@@ -107,6 +107,7 @@ void Judge::on_answer(std::uint64_t id, const Result<wire::Message>& answer) {
 
 void Judge::on_data_loss(Duration since) {
   context_.data_lost_at = context_.data_losses.emplace_back(context_.now());
+  context_.data_lost_since = since;
   lost_jobs_.clear();
   unverified_since_.clear();
   question_restarts_.clear();
