@@ -36,7 +36,7 @@ struct Context {
   /// Time from which an upgraded plant is known to follow the rules of the new level.
   Duration upgraded_at = Duration::min();
   Duration data_lost_at = Duration::min();     ///< Time of the last restore or forced view.
-  Duration data_lost_since = Duration::min();  ///< Start of the period that it has erased.
+  Duration data_lost_since = Duration::min();  ///< Start of the period that was lost then.
   Duration model_edited_at =
       Duration::min();  ///< Time at which an edit of the plant was last sent.
   /// The outages that the plant cannot measure, because its clock changed meanwhile.

@@ -247,7 +247,7 @@ stations::StartReply Floor::start(const PhysicalJob& physical) {
   if (keys_without_carrier_.contains(job.key)) {
     return {stations::StartOutcome::kRefusedInvalid, "no carrier", station.query(job.key)};
   }
-  // The plant cannot know of a manual job that a data loss has erased, so it may send a vehicle.
+  // If a manual job's track-in was lost, the plant may order a move while the job is running.
   const auto keeps_carrier = [&](const PhysicalJob* other) {
     return other->is_manual && other->sent_at >= context_.data_lost_since &&
            other->sent_at < context_.data_lost_at &&

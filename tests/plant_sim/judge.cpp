@@ -247,7 +247,7 @@ void Judge::check_questions(const dispatch::Book& book) {
     }
     const auto details = book.recovery.questions.find(id);
     if (details != book.recovery.questions.end() && details->second.is_from_recovery) {
-      // The doubt and the question can each outlast the next restart.
+      // A lot can stay unverified, and its question open, across several restarts.
       const auto since = unverified_since_.find(id);
       const Duration doubted_at = since == unverified_since_.end() ? restarted_at_ : since->second;
       const Duration restarted_at =

@@ -96,7 +96,7 @@ class Judge {
   RerouteJudge reroutes_{context_, cluster_, wafers_};
   std::map<std::uint64_t, GeneratedCommand> pending_;  ///< Unanswered commands, by ID.
   std::set<std::string> unread_tools_;  ///< Unreachable tools whose records the plant gave up on.
-  /// For each lot that has started no step since a restart, the time of the first such restart.
+  /// Time of the restart at which each lot became unverified, by lot name.
   std::map<std::string, Duration> unverified_since_;
   /// Time of the restart that led to each question, by the question's order.
   std::map<std::uint64_t, Duration> question_restarts_;

@@ -1,4 +1,4 @@
-/// The periods that a job matches in a recall, after a host clock has been set back.
+/// Tests which recall periods match a job after a host clock has been set back.
 #include <QTest>
 
 #include "services/running/scheduling/queries/job_matcher.h"

@@ -40,7 +40,7 @@ class JobMatcher {
   std::int64_t estimate_utc_ms(stations::PlantTime at_ms) const;
   TimeSpan estimate_utc(const TimeSpan& plant_times) const;
   bool may_be_misdated(const TimeSpan& utc_times) const;
-  /// Returns the job's recorded times, with an estimate for each wrong one. Empty if it has none.
+  /// Returns the job's UTC times, replacing wrong ones with estimates. Empty if none are recorded.
   TimeSpan trusted_times(const JobView& job) const;
   void note_similar_materials(const JobView& job);
   void note_undetailed(const TimeSpan& plant_times);

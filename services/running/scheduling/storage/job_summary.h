@@ -37,8 +37,8 @@ struct JobView {
   std::string_view station;
   const dispatch::StepDetails& details;
   TimeSpan plant_times;
-  /// Set if the plant time of the start was not recorded. The job then started between this time
-  /// and the first of `plant_times`.
+  /// Lower bound on the start time, set if the exact plant time was not recorded.
+  /// `plant_times.first_ms` is then the upper bound.
   std::optional<dispatch::PlantTime> earliest_start_ms = std::nullopt;
 
   /// Returns an empty span if the record has no UTC times.
