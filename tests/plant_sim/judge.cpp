@@ -167,6 +167,7 @@ void Judge::observe_change() {
     floor_.install(book.model);
     if (!floor_.tool(name).is_reachable) unread_tools_.insert(name);
   }
+  wafers_.observe_model(book);
   wafers_.observe_holds(book);
   reroutes_.observe(book);
   authorizations_.observe(book);

@@ -238,7 +238,7 @@ void WaferJudge::check_rework_limit(const TrackedWafer& each, std::uint16_t step
 }
 
 void WaferJudge::on_start(const PhysicalJob& job, const dispatch::Book& book) {
-  if (observed_model_ != book.model) observe(book);
+  observe_model(book);
   if (job.is_move()) check_port(job, book);
   for (const Carrier& carrier : job.carriers) {
     for (const std::string& name : carrier.wafers) {
@@ -513,6 +513,10 @@ void WaferJudge::observe(const dispatch::Book& book) {
   observed_model_ = book.model;
   for (const stations::Product& product : book.model.products)
     product_routes_.emplace(product.name, book.model.route_of(product));
+}
+
+void WaferJudge::observe_model(const dispatch::Book& book) {
+  if (observed_model_ != book.model) observe(book);
 }
 
 void WaferJudge::assume_route(TrackedWafer& each, const std::string& product) {

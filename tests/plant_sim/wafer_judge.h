@@ -36,6 +36,9 @@ class WaferJudge {
   void on_import(const dispatch::ImportLots& command, const dispatch::Book& book);
   /// Records new wafers, route edits and automatic holds.
   void observe(const dispatch::Book& book);
+  /// Calls observe() if the model has changed. An edit must be seen at once, because a lot may
+  /// finish under the new rules before the next periodic check.
+  void observe_model(const dispatch::Book& book);
   /// Records the holds for rework limits, and the holds that a pending release may end.
   void observe_holds(const dispatch::Book& book);
   /// Stops tracking the wafers of which neither the plant nor a tool may know what happened after
