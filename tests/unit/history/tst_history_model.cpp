@@ -321,6 +321,11 @@ class Scenario {
 
   void restart_all() {
     count("restarts of all members");
+    // The outage's gap starts at a sensor's newest reading, which a withdrawal may have moved back.
+    std::erase_if(model_.summarized_runs, [this](const std::string& name) {
+      const sensors::Run& run = model_.runs.at(name);
+      return model_.between(run.station + ".flow", run.to, kNever).empty();
+    });
     for (const std::uint16_t site : kSites) plant_.stop(site);
     plant_.run(millis(300));
     plant_.skip(between(1, 200) * kMinuteNs);
