@@ -35,6 +35,8 @@ def parse() -> argparse.Namespace:
         setattr(options, name, getattr(options, name) or size)
     if options.old and not options.release:
         options.release = RELEASES[-1]
+    if "no_end_events" in options.proofs and options.release not in (None, "0.2"):
+        parser.error("the proof no_end_events upgrades only from release 0.2; use --release 0.2")
     names = [*dict.fromkeys(proof.name for proof in all_proofs(options)), "all", "release"]
     for name in options.proofs:
         if name not in names:
