@@ -37,6 +37,9 @@ function(cohort_compile_headers target)
 endfunction()
 cohort_compile_headers(public_header_check platform/base platform/task platform/client platform/tools)
 cohort_compile_headers(header_check platform services stations sensors console deploy tests cmake)
+# These contain a pragma for clang. GCC ignores it in the build, where a precompiled header is a system header.
+set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/alone/cmake.precompiled.cli11.h.cpp
+  ${CMAKE_CURRENT_BINARY_DIR}/alone/cmake.precompiled.program.h.cpp PROPERTIES COMPILE_OPTIONS -Wno-unknown-pragmas)
 add_test(NAME headers_stand_alone
          COMMAND ${CMAKE_COMMAND} --build ${PROJECT_BINARY_DIR} --target public_header_check --parallel 1)
 set_tests_properties(headers_stand_alone PROPERTIES LABELS tidy TIMEOUT 1200 RESOURCE_LOCK build_folder)
